@@ -32,7 +32,13 @@ runs:
       env:
         KAFKACHAOS_REPOSITORY: ${{ github.server_url }}/${{ github.action_repository }}
         KAFKACHAOS_REF: ${{ github.action_ref }}
+        KAFKACHAOS_MUST_SURVIVE: ${{ inputs.must-survive }}
+        KAFKACHAOS_RUNS: ${{ inputs.runs }}
       run: |
+        # A runner may keep its workspace, and any step may fail before the suite starts.
+        # shellcheck source=/dev/null
+        . "$GITHUB_ACTION_PATH/harness/launcher/results.bash"
+        [ -n "${KAFKACHAOS_MUST_SURVIVE:-}" ] || write_not_started "${KAFKACHAOS_RUNS:-runs}"
         program=$(bash "$GITHUB_ACTION_PATH/.ci/get-release")
         printf 'program=%s\nref=%s\n' "$program" "${KAFKACHAOS_REF:-}" >>"$GITHUB_OUTPUT"
     - if: steps.release.outputs.program == ''

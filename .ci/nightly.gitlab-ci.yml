@@ -8,6 +8,16 @@ variables:
   # The SDK is only needed if the revision has no released archive.
   image: mcr.microsoft.com/dotnet/sdk:10.0
   before_script:
+    # A runner may keep its workspace, and the job may fail before it has the tool.
+    - |
+      if [ -z "${KAFKACHAOS_MUST_SURVIVE:-}" ]; then
+        runs=${KAFKACHAOS_RUNS:-runs}
+        mkdir -p "$runs"
+        echo 'Not started.' >"$runs/suite.html"
+        echo '<testsuites><testsuite name="suite" tests="1" errors="1">
+          <testcase classname="suite" name="run"><error type="not started"/></testcase>
+        </testsuite></testsuites>' >"$runs/junit.xml"
+      fi
     # The tool lies outside the project, whose own MSBuild and NuGet files would apply to its build.
     - |
       tool=$(mktemp -d)

@@ -116,10 +116,24 @@ is_debian() { [ -r /etc/os-release ] && (. /etc/os-release && case " ${ID:-} ${I
 has_cgroups() { mountpoint -q /sys/fs/cgroup; } # some init mounted them; else the package cgroupfs-mount does
 has_systemd() { [ -d /run/systemd/system ]; }
 
+# Some CI systems give a job a terminal, at which nobody sits. The variables are those of CiVariables.cs.
+agrees() {
+  local answer job=${TF_BUILD:-}${JENKINS_URL:-}${TEAMCITY_VERSION:-}${CODEBUILD_BUILD_ID:-}${bamboo_buildKey:-}${GO_PIPELINE_NAME:-}
+  if [ ! -t 0 ] || [ "${CI:-${job:-false}}" != false ]; then return 0; fi
+  # Standard error may go to a log, where nobody would see the question.
+  printf 'kafkachaos: %s [y/N] ' "$1" 2>/dev/null >/dev/tty || say "$1 [y/N]"
+  read -r answer && [[ $answer == [Yy] || $answer == [Yy][Ee][Ss] ]]
+}
+
 install_docker() {
   local log=$state/log/docker-install.log packages=("${docker_packages[@]}")
   if command -v dockerd >/dev/null; then return; fi
   has_cgroups || packages+=(cgroupfs-mount)
+  if ! agrees "Docker is missing. Install ${packages[*]} with apt-get, and start Docker?"; then
+    problem 'Docker was not installed' \
+      "do:       apt-get install --no-install-recommends ${packages[*]}; or name an engine in DOCKER_HOST"
+    return 3
+  fi
   if step "installing ${packages[*]}" "$log" apt_install "${packages[@]}" docker-cli? && command -v dockerd >/dev/null; then return; fi
   problem 'Docker cannot be installed' "where:    apt-get install ${packages[*]}" "$(seen "$log")" \
     "do:       make apt-get work (mirror, proxy, disk), or install Docker Engine 20.10 or later by hand; log: $log"

@@ -1,13 +1,14 @@
 # shellcheck shell=bash
 # How a step of the set-up is run, told and ended. Sourced by ../../kafkachaos.
 
-say() { printf 'kafkachaos: %s\n' "$*" >&2; }
+# A standard error that can't be written must not change the exit code.
+say() { printf 'kafkachaos: %s\n' "$*" >&2 || true; }
 
 # problem <what> <line>...: says what, where, seen, expected and what to do; the caller ends the program.
 problem() {
   say "$1"
   shift
-  [ $# = 0 ] || printf '  %s\n' "$@" >&2
+  [ $# = 0 ] || printf '  %s\n' "$@" >&2 || true
 }
 
 # seen <log> [lines] [pattern of lines to leave out]: the last lines of a log, as one "seen:" item.
@@ -18,7 +19,7 @@ running=
 interrupted() {
   trap - INT TERM HUP
   if [ -n "$running" ]; then
-    echo interrupted >&2
+    echo interrupted >&2 || true
     kill -TERM -- "-$running" 2>/dev/null || true
     wait "$running" 2>/dev/null || true
   fi

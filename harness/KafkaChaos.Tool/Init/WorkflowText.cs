@@ -34,6 +34,14 @@ internal sealed record WorkflowText(string Suite, Uri? Repository, string? Revis
             timeout-minutes: 120
             steps:
               - uses: actions/checkout@v5
+              - name: Replace earlier results # A runner may keep its workspace, and any step may fail.
+                if: always()
+                run: |
+                  mkdir -p runs
+                  echo 'Not started.' >runs/suite.html
+                  echo '<testsuites><testsuite name="suite" tests="1" errors="1">
+                    <testcase classname="suite" name="run"><error type="not started"/></testcase>
+                  </testsuite></testsuites>' >runs/junit.xml
               # The cache carries the results of earlier nights, which runs/suite.html shows.
               - uses: actions/cache/restore@v5
                 with: { path: runs/suite.json, key: nights, restore-keys: nights- }

@@ -6,6 +6,9 @@ namespace KafkaChaos.Tool;
 /// <summary><c>check PATH</c>: judges a stored run, or a history of another tool.</summary>
 internal static class CheckVerb
 {
+    public const string Name = "check";
+    public const string Shards = "--shards";
+
     private const string JUnit = "junit";
 
     public static Command Create()
@@ -20,13 +23,13 @@ internal static class CheckVerb
             Description = "The scenario to judge it by. Without it, the scenario.yaml beside the history.",
             HelpName = "file",
         };
-        var shards = new Option<bool>("--shards")
+        var shards = new Option<bool>(Shards)
         {
             Description = "Merge what run --shard left in these folders. The first one gets the page of the suite.",
         };
         var result = new ResultOptions(JUnit);
         var verb = new Verb(
-            "check",
+            Name,
             "Judge a stored run or another tool's recording again.",
             "check runs/20260101T000000Z-lose-one-zone-of-three --format junit",
             "check history.jsonl --scenario my-scenario.yaml",

@@ -36,6 +36,15 @@ internal sealed class Batch(BatchPlan plan, Func<BatchItem, int, CancellationTok
         return SoFar(token.IsCancellationRequested);
     }
 
+    /// <summary>The batch so far.</summary>
+    public BatchResult Snapshot()
+    {
+        lock (_shared)
+        {
+            return SoFar(cancelled: false);
+        }
+    }
+
     private async Task TakeTurnsAsync(CancellationToken token)
     {
         while (Next(token) is var number && number > 0)
@@ -51,14 +60,6 @@ internal sealed class Batch(BatchPlan plan, Func<BatchItem, int, CancellationTok
             {
                 await tell(Snapshot());
             }
-        }
-    }
-
-    private BatchResult Snapshot()
-    {
-        lock (_shared)
-        {
-            return SoFar(cancelled: false);
         }
     }
 
@@ -109,7 +110,7 @@ internal sealed class Batch(BatchPlan plan, Func<BatchItem, int, CancellationTok
 
             if (ended.Judgement?.Verdict != Checking.Verdict.Inconclusive || repeats >= MoreTriesAfter(ended.Judgement))
             {
-                return plan.FailFast && ended.Outcome is BatchOutcome.Failed or BatchOutcome.NotStarted;
+                return plan.FailFast && (ended.Outcome == BatchOutcome.Failed || ended.Judgement is null);
             }
         }
     }
@@ -141,7 +142,8 @@ internal sealed class Batch(BatchPlan plan, Func<BatchItem, int, CancellationTok
         }
         catch (EnvironmentException problem)
         {
-            return NotStarted(new RunSummary(problem.What, $"{problem.Where}: {problem.Seen}", problem.Remedy));
+            var ended = NotStarted(new RunSummary(problem.What, $"{problem.Where}: {problem.Seen}", problem.Remedy));
+            return problem.HadRunBegun ? ended with { Outcome = BatchOutcome.Inconclusive } : ended;
         }
         catch (Exception problem)
         {

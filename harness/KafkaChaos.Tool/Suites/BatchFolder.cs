@@ -1,3 +1,4 @@
+using KafkaChaos.Checking;
 using KafkaChaos.Histories;
 
 namespace KafkaChaos.Tool;
@@ -7,6 +8,9 @@ namespace KafkaChaos.Tool;
 /// <param name="say">Told what a user should know.</param>
 internal sealed class BatchFolder(string runs, Action<string> say)
 {
+    public const string NoResult = "The suite has not started, or ended before it had a result.";
+    public const string SeeTheLog = "The log of its job says why.";
+
     /// <summary>Every run for CI systems.</summary>
     public string JUnit { get; } = Path.Combine(runs, "junit.xml");
 
@@ -35,8 +39,8 @@ internal sealed class BatchFolder(string runs, Action<string> say)
             File.WriteAllText(JUnit, JUnitReport.Of(batch));
             var file = Read().With(Night.Of(batch, runs));
             WholeFile.Write(Nights, file.ToJson());
-            var nights = file.Nights.Where(night => night.Suite == batch.Name).ToList();
-            WholeFile.Write(Page, SuitePage.Of(nights, page => File.Exists(Path.Combine(runs, page))));
+            var nights = file.Of(batch.Name);
+            WholeFile.Write(Page, PageOf(nights));
             return batch with { News = NightNews.Of(nights.FindAll(night => night.Started <= batch.Started)) };
         }
         catch (Exception refused) when (refused is IOException or UnauthorizedAccessException)
@@ -46,6 +50,56 @@ internal sealed class BatchFolder(string runs, Action<string> say)
             return batch;
         }
     }
+
+    /// <summary>Replaces the results of an earlier batch with "not started". The earlier nights stay.</summary>
+    /// <param name="name">Of the batch, and of its command's own page; null for that of the last night.</param>
+    /// <param name="shard">Null unless only this part of it runs.</param>
+    public void KeepNotStarted(string? name, (int Number, int Count)? shard)
+    {
+        try
+        {
+            Directory.CreateDirectory(runs);
+
+            // Deleting works on a full disk, too.
+            var ownPages = OwnPages(name);
+            string[] ofShard = shard is var (number, count) ? [ShardFile.PathOf(number, count, runs)] : [];
+            Array.ForEach([JUnit, Page, .. ownPages, .. ofShard], File.Delete);
+            File.WriteAllText(JUnit, JUnitReport.Of(NotStarted(name)));
+
+            // A shard's folder is copied over that of the merge, so its suite.json would replace all nights.
+            var earlier = shard is null ? Read() : new NightFile([]);
+            var batch = NotStarted(name ?? earlier.Nights.MaxBy(night => night.Started)?.Suite);
+            var file = earlier.With(Night.Of(batch, runs));
+            var page = PageOf(file.Of(batch.Name));
+            Array.ForEach([Page, .. ownPages], path => WholeFile.Write(path, page));
+            if (earlier.Nights.Count > 0)
+            {
+                WholeFile.Write(Nights, file.ToJson());
+            }
+        }
+        catch (Exception refused) when (refused is IOException or UnauthorizedAccessException or ArgumentException)
+        {
+            say($"the results of the last batch could not be replaced: {refused.Message}");
+        }
+    }
+
+    private static BatchResult NotStarted(string? name)
+    {
+        var run = new BatchRun(1, BatchOutcome.NotStarted, new RunSummary(NoResult, SeeTheLog, null), TimeSpan.Zero, null);
+        name ??= "suite";
+        return new(name, DateTimeOffset.UtcNow, TimeSpan.Zero, [new BatchEntry(name, [run])], IsCancelled: false);
+    }
+
+    // The folder may be one in which a team has its own page of that name.
+    private string[] OwnPages(string? name) =>
+        name is UpgradeBatch.Name or MoveBatch.Name or ClientBatch.Name or "spread"
+        && Path.Combine(runs, $"{name}.html") is var page
+        && File.Exists(page)
+        && File.ReadAllText(page).Contains("default-src 'none'", StringComparison.Ordinal)
+            ? [page]
+            : [];
+
+    private string PageOf(List<Night> nights) => SuitePage.Of(nights, page => File.Exists(Path.Combine(runs, page)));
 
     private NightFile Read()
     {

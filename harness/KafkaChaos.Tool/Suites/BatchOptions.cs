@@ -66,6 +66,9 @@ internal sealed class BatchOptions
         HelpName = "rate",
     };
 
+    /// <summary>Of the options that make a suite of any scenario.</summary>
+    public IEnumerable<string> Names => All.Concat(_answers.All).Select(option => option.Name);
+
     private IEnumerable<Option> All =>
     [
         _shard, _only, _skip, Topologies, _keepPartitions, _versions, _repeat, _again, _atOnce, _shuffle, Throughput, _failFast,

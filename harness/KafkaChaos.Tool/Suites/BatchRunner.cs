@@ -1,4 +1,5 @@
 using System.CommandLine;
+using KafkaChaos.Checking;
 using KafkaChaos.Clusters;
 
 namespace KafkaChaos.Tool;
@@ -17,8 +18,13 @@ internal static class BatchRunner
     {
         if (plan.Shard is not null)
         {
-            // Even a shard that can't start replaces the results that an earlier one left in this folder.
+            // Even a shard that can't start tells the merge which scenarios lack a result.
             Save(plan, new BatchResult(plan.Name, DateTimeOffset.UtcNow, TimeSpan.Zero, [], false), options.Runs);
+        }
+        else
+        {
+            // Only the plan tells that a batch file has the page of a spread. A first suite also gets its folder here.
+            new BatchFolder(options.Runs, Console.Error.WriteLine).KeepNotStarted(plan.IsSpread ? "spread" : plan.Name, shard: null);
         }
 
         await Platforms.RequireAsync(options, token);
@@ -45,6 +51,7 @@ internal static class BatchRunner
             },
             BeforeNext = spread is null ? null : spread.AfterRunAsync,
         };
+        Save(plan, batch.Snapshot(), options.Runs);
         var result = Save(plan, await batch.RunAsync(token), options.Runs);
         NextStepsConsole.Write(kept);
         return result;
@@ -84,7 +91,24 @@ internal static class BatchRunner
             return result;
         }
 
-        return plan.IsSpread ? result : new BatchFolder(runs, Console.Error.WriteLine).Keep(result);
+        // These files may be the last that the batch writes, and then its first passes must not stand for all of it.
+        var whole = result.Outcome == BatchOutcome.Failed ? result : WithOpenRuns(plan, result);
+        return result with { News = new BatchFolder(runs, Console.Error.WriteLine).Keep(whole).News };
+    }
+
+    private static BatchResult WithOpenRuns(BatchPlan plan, BatchResult result)
+    {
+        var summary = new RunSummary("The suite has not come to this run, or ended before it had a result.", null, null);
+        var open = new BatchRun(1, BatchOutcome.NotStarted, summary, TimeSpan.Zero, null);
+        var planned = plan.Order.ToLookup(turn => turn.Item.Name);
+        var entries = result.Entries.Select(entry => entry with { Runs = [.. entry.Runs, .. OpenRunsOf(entry)] });
+        return result with { Entries = [.. entries] };
+
+        IEnumerable<BatchRun> OpenRunsOf(BatchEntry entry) =>
+            from turn in planned[entry.Name]
+            where entry.Runs.All(run => run.Round != turn.Round)
+            orderby turn.Round
+            select open with { Round = turn.Round, IsRotating = turn.Item.IsRotating };
     }
 
     // Tells the lines of runs apart that go on at the same time.

@@ -31,8 +31,9 @@ internal sealed record ShardFile(
 
     private static JsonSerializerOptions Options { get; } = HistoryFormat.FileOf<ShardFile>();
 
-    public static string PathOf(Shard shard, string folder) =>
-        Path.Combine(folder, $"shard-{shard.Number}-of-{shard.Count}.json");
+    public static string PathOf(Shard shard, string folder) => PathOf(shard.Number, shard.Count, folder);
+
+    public static string PathOf(int number, int count, string folder) => Path.Combine(folder, $"shard-{number}-of-{count}.json");
 
     public static ShardFile Of(Shard shard, int rounds, BatchResult result)
     {

@@ -26,7 +26,9 @@ internal sealed class SuitePage(IReadOnlyList<Night> nights, Func<string, bool> 
             .ThenByDescending(row => row.Troubles)
             .ToList();
         var marked = nights.TakeLast(MarkedNights).ToList();
-        var headline = BatchOutcomes.Headline([.. Last.Runs.Select(run => run.Outcome)], passedToo: false);
+        var headline = Last.IsPlaceholder()
+            ? "Not started."
+            : BatchOutcomes.Headline([.. Last.Runs.Select(run => run.Outcome)], passedToo: false);
         return PageTemplate.Fill(typeof(SuitePage), "suite", new Dictionary<string, string>
         {
             ["title"] = Html.Text(headline),

@@ -113,6 +113,25 @@ internal sealed class DockerTests
         Assert.That(session, Is.EqualTo(daemon), "it must lead a session of its own");
     }
 
+    [TestCase("y\n", "", true)]
+    [TestCase("\n", "", false)]
+    [TestCase("no\n", "false", false)]
+    [TestCase("", "", false)]
+    [TestCase("no\n", "true", true)]
+    public async Task Run_AsRootOnATerminal_InstallsDockerOnlyAfterAYesOrInAJob(string typed, string ci, bool installs)
+    {
+        _machine.IsRoot();
+        _machine.HasPackages();
+        _machine.IsTool(Refuse);
+        const string OnTerminal = """printf %s "$1" | CI=$2 SHELL=/bin/sh /usr/bin/script -qec 'checkout/kafkachaos run' /dev/null""";
+
+        var ended = await PlayedMachine.EndAsync(_machine.Start("bash", "-c", OnTerminal, "bash", typed, ci));
+
+        Assert.That(ended.Code, Is.EqualTo(installs ? 2 : 3), ended.Output);
+        Assert.That(_machine.Calls.Any(call => call.StartsWith("apt-get", StringComparison.Ordinal)), Is.EqualTo(installs));
+        Assert.That(ended.Output.Contains("[y/N]", StringComparison.Ordinal), Is.EqualTo(ci != "true"), ended.Output);
+    }
+
     [TestCase("ubuntu", "docker-compose-v2", true)]
     [TestCase("debian", "docker-compose", true)]
     [TestCase("ubuntu", "docker-compose-v2", false)]

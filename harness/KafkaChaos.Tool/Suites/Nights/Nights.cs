@@ -36,6 +36,9 @@ internal sealed record Night(string Suite, DateTimeOffset Started, IReadOnlyList
     /// <inheritdoc cref="BatchResult.Accepted"/>
     public IReadOnlyList<string> Accepted { get; init; } = [];
 
+    /// <summary>Whether it only says that its suite has not started. It has no data, so any later night replaces it.</summary>
+    public bool IsPlaceholder() => Runs is [{ Outcome: BatchOutcome.NotStarted, Took.Ticks: 0 } only] && only.Name == Suite;
+
     /// <param name="batch">As it ended, or stands.</param>
     /// <param name="folder">That of the runs.</param>
     public static Night Of(BatchResult batch, string folder) =>
@@ -47,7 +50,7 @@ internal sealed record Night(string Suite, DateTimeOffset Started, IReadOnlyList
 
     private static NightRun RunOf(BatchEntry entry, string folder)
     {
-        var told = entry.Reasons.Take(entry.Outcome is BatchOutcome.Known or BatchOutcome.NotStarted ? 2 : 1);
+        var told = entry.Reasons.Take(entry.Outcome == BatchOutcome.Known || entry.Decisive is { Judgement: null } ? 2 : 1);
         var reason = entry.Outcome == BatchOutcome.Passed || entry.Reasons.Count == 0 ? null : string.Join(' ', told);
         var page = entry.Report is { } report
             ? Path.GetRelativePath(folder, report).Replace(Path.DirectorySeparatorChar, '/')
@@ -93,9 +96,12 @@ internal sealed record NightFile(IReadOnlyList<Night> Nights)
     /// <summary>With one more, or with one that went on.</summary>
     public NightFile With(Night night)
     {
-        var same = Nights.Where(one => one.Suite == night.Suite && one.Started != night.Started).Append(night).OrderBy(one => one.Started).TakeLast(Most);
-        return new NightFile([.. Nights.Where(one => one.Suite != night.Suite), .. same]);
+        var earlier = Nights.Where(kept => !kept.IsPlaceholder()).ToLookup(kept => kept.Suite == night.Suite);
+        var same = earlier[true].Where(kept => kept.Started != night.Started).Append(night).OrderBy(kept => kept.Started);
+        return new NightFile([.. earlier[false], .. night.IsPlaceholder() ? same : same.TakeLast(Most)]);
     }
+
+    public List<Night> Of(string suite) => [.. Nights.Where(night => night.Suite == suite)];
 
     public string ToJson() => JsonSerializer.Serialize(this, Options) + "\n";
 }

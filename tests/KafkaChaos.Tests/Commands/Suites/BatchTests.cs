@@ -35,6 +35,18 @@ public sealed class BatchTests
     }
 
     [Test]
+    public async Task Run_LosesItsVerdictUnderLoad_IsNotSaidToHaveNotStarted()
+    {
+        var full = new EnvironmentException("No verdict.", "/", "No space left", "", "") { HadRunBegun = true };
+
+        var result = await new FakeRuns().With("a", () => throw full).RunAsync(Plan);
+
+        Assert.That(result.Headline, Is.EqualTo("1 of 3 scenarios is inconclusive, 2 passed."));
+        Assert.That(Night.Of(result, ".").Runs[0].Reason, Is.EqualTo("No verdict. /: No space left"));
+        Assert.That(ExitCode.Of(result), Is.EqualTo(ExitCode.Environment));
+    }
+
+    [Test]
     public async Task AMistakeOfThisProgramEndsOneRunAndNotTheBatch()
     {
         var runs = new FakeRuns().With("a", () => throw new InvalidOperationException("a bug"));
