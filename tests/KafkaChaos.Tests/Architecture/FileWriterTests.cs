@@ -14,10 +14,10 @@ internal sealed partial class FileWriterTests
         // The folder of one run, of explain, or of explore.
         "RunFolder", "RunReport", "VerdictFile", "Recorder", "DiedRun", "RunExcerpt", "TestCluster", "NodeConfiguration",
         "NodeLogs", "LogSegments", "ClientLog", "HostLog", "ServiceLogs", "RunMonitor", "RunWatcher", "RunningPlatform",
-        "UndoJournal", "GuardClusterVerb", "ContainerFiles", "ExplainReport", "Exploration", "ExplorationLog",
+        "UndoJournal", "GuardClusterVerb", "ContainerFiles", "ExplainReport", "Exploration", "ExplorationLog", "RunEnding",
 
         // A suite's results, and the pages that TeamFolder has checked before the runs.
-        "BatchFolder", "ShardFile", "RunClients", "RunInvocation", "Spread", "ExploreVerb",
+        "BatchFolder", "ShardFile", "RunClients", "RunInvocation", "Spread", "ExploreVerb", "SuiteStart",
 
         // They only append to the summary of a CI job.
         "GitHubReport", "LinkedToolContainer",
