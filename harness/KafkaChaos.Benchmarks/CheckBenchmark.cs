@@ -18,7 +18,7 @@ internal static class CheckBenchmark
     public static async Task<int> RunAsync(CancellationToken token)
     {
         var table = Figures.Of("what", "operations", "median, s", "operations/s", "of CPU, s", "operations/s a core", "kept, bytes a record");
-        _ = Judged(new History(SyntheticHistory.Of(10_000)));
+        _ = Judged(new History(SyntheticHistory.Of(10_000)).EndedBy());
         foreach (var size in Sizes)
         {
             token.ThrowIfCancellationRequested();
@@ -27,7 +27,7 @@ internal static class CheckBenchmark
             for (var repetition = 0; repetition < Repetitions; repetition++)
             {
                 // Packing them is the reader's work, which has its own rows. A ledger is made once for a history.
-                var history = new History(events);
+                var history = new History(events).EndedBy();
                 times.Add(Spent.On(() => Judged(history)));
             }
 
@@ -39,7 +39,7 @@ internal static class CheckBenchmark
         }
 
         var handed = SyntheticHistory.Of(InMiddle, consumed: true);
-        Add(table, "judged, a third handed to a consumer", InMiddle, [.. Enumerable.Range(0, Repetitions).Select(_ => new History(handed)).Select(history => Spent.On(() => Judged(history)))], null);
+        Add(table, "judged, a third handed to a consumer", InMiddle, [.. Enumerable.Range(0, Repetitions).Select(_ => new History(handed).EndedBy()).Select(history => Spent.On(() => Judged(history)))], null);
         AnsiConsole.Write(table);
         Console.Out.WriteLine($"{Repetitions} repetitions each, in one process; a record is its send and its read; kept is all that lives when it is done: the history, and the ledger where it was judged; goals: 1,000,000 judged and 500,000 read and judged a second of a core, at most 64 bytes a record, time linear in the size");
         return ExitCode.Passed;
@@ -90,7 +90,7 @@ internal static class CheckBenchmark
     // The history lives as long as what is made of it: it is what a run, or a check, holds.
     private static (History, Judgement) JudgedWhole(IReadOnlyList<HistoryEvent> events)
     {
-        var history = new History(events);
+        var history = new History(events).EndedBy();
         return (history, Judged(history));
     }
 

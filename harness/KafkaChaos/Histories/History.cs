@@ -29,7 +29,7 @@ public sealed class History
     public TimeSpan Latest => _extent.Latest;
 
     /// <summary>The format in which it was recorded. A check asks only for evidence that this format can have.</summary>
-    internal int Format => Of<RunStarted>().FirstOrDefault()?.Format ?? 1;
+    internal int Format => Of<RunStarted>().FirstOrDefault()?.EffectiveFormat ?? HistoryFormat.Version;
 
     /// <summary>What its steps did to the nodes.</summary>
     internal FaultLedger Faults => LazyInitializer.EnsureInitialized(ref field, () => new(Others.Select(other => other.One)));

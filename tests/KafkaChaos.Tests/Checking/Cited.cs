@@ -29,7 +29,7 @@ internal static class Cited
     internal static Judgement IsCited(this Judgement judgement, Story story)
     {
         Assert.That(judgement.Findings.Where(finding => finding.ReasonCode == ReasonCodes.CheckerError), Is.Empty);
-        var (count, faults) = (story.Events.Count, story.Of<FaultRequested>().Any(one => one.Nodes.Count > 0 && one.Step >= 0 && !one.Fault.IsUndo()));
+        var (count, faults) = (story.History.Events.Count, story.Of<FaultRequested>().Any(one => one.Nodes.Count > 0 && one.Step >= 0 && !one.Fault.IsUndo()));
         foreach (var finding in judgement.Findings.Where(finding => IsHeld(finding) && !finding.NotTested))
         {
             var examples = finding.Evidence.Where(one => one.Lines is { Count: > 0 }).ToList();

@@ -19,7 +19,7 @@ internal static class ClaimStory
     /// <summary>A run of the current format without faults, in which every write succeeds at once.</summary>
     internal static Story Healthy()
     {
-        var story = FaultStory.Quiet().InCurrentFormat();
+        var story = FaultStory.Quiet();
         var impatient = new Dictionary<string, string> { ["socket.timeout.ms"] = "2000" };
         var producer = story.Scenario.Load!.Producers[0] with { Settings = impatient };
         story.Scenario = story.Scenario with { Expect = new(), Load = new(producer) };

@@ -12,7 +12,8 @@ public sealed class ClientsOnlyTests
     [Test]
     public void WhatOnlyClientsDidProvesSomethingOfRecordsAndLacksTheClusterForOneCause()
     {
-        var story = new Story();
+        // Later formats say in their last line that nobody observed the cluster, which is then not judged.
+        var story = new Story().InFormat(1);
         story.Scenario = story.Scenario with { Steps = [] };
         story.Keep(story.Events.Where(one => one is RunStarted or PhaseBegan or RunEnded or SendOperation or ReadRecord or ReadEnded));
         story.Change<SendOperation>(_ => true, send => send with { At = send.Scheduled + TimeSpan.FromMilliseconds(5) });

@@ -76,7 +76,10 @@ public sealed class ClusterTests
     {
         var story = new Story();
         story.Change<PartitionState>(one => one.Leader == 2, one => one with { Leader = 1 });
-        Assert.That(story.OnlyObjects("leaders", Verdict.Inconclusive).Statement, Does.Contain("did not test"));
+        Assert.That(story.Find("leaders").NotTested, Is.True);
+
+        story.Scenario = story.Scenario with { Expect = story.Scenario.Expect with { LeadersElectedWithin = S(20) } };
+        Assert.That(story.OnlyObjects("leaders", Verdict.Inconclusive).Statement, Does.Contain("says nothing about expect.leaders"));
     }
 
     [Test]

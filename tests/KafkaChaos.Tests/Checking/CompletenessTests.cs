@@ -110,7 +110,7 @@ public sealed class CompletenessTests
     [Test]
     public void AnOlderHistoryThatFailedNeverPassesForAKindOfLinesThatIsMissing()
     {
-        var story = new Story(interval: 2);
+        var story = new Story(interval: 2).InFormat(1);
         story.Remove<ReadRecord>(read => read is { Partition: 1, Sequence: 4 });
         var events = story.History.Events.ToList();
         foreach (var kind in events.Skip(1).Select(one => one.GetType()).Distinct())
@@ -158,7 +158,7 @@ public sealed class CompletenessTests
     {
         var log = new EventLog();
         var due = S(1);
-        foreach (var one in history.Events)
+        foreach (var one in history.Events.Where(recorded => recorded is not Contents))
         {
             log.Add(one is RunStarted start ? start with { Format = HistoryFormat.Version } : one);
             if (one.At >= due)

@@ -170,7 +170,7 @@ public sealed class ConsumedTests
         story.Scenario = story.Scenario with { Load = story.Scenario.Load! with { Consumers = [story.Scenario.Load.Consumers[0] with { Topics = ["other"] }] } };
         story.Remove<AssignmentChanged>();
         story.Remove<ConsumedRecord>(one => one.Partition > 0);
-        story.Passes();
+        Assert.That(story.OnlyObjects("consumer-delay", Verdict.Inconclusive).Statement, Does.StartWith("No record for a consumer"));
     }
 
     [Test]

@@ -34,7 +34,8 @@ public sealed class DamagedHistoryTests
     [Seeded(1)]
     public void AHistoryWithALineRemovedNeverPassesWithOtherAcknowledgedRecords(int? seed)
     {
-        var story = new Story(interval: 2);
+        // Later formats notice every missing line.
+        var story = new Story(interval: 2).InFormat(1);
         string[] lines = [.. story.History.Events.Select(Line)];
         var ends = Judged(story, seed, Gen.Choose(0, lines.Length - 1), one => Encoding.UTF8.GetBytes(Text(lines.Where((_, place) => place != one))));
         Assert.That(ends["passed"], Is.GreaterThan(Cases / 10), "a sample of the lag, or a write of the probe, may be missing");

@@ -12,6 +12,7 @@ public sealed class DiedRunTests
         var story = new Story();
         var events = story.History.Events.ToList();
         Assert.That(story.Judge().Verdict, Is.EqualTo(Verdict.Passed));
+        story.AddsContents = false;
 
         // The longest ones come closest to a pass, so every sample has them.
         var lengths = Enumerable.Range(0, events.Count).ToList();

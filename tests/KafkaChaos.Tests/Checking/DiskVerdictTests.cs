@@ -51,12 +51,13 @@ internal sealed class DiskVerdictTests
         Assert.That(finding.Statement, Does.StartWith("The quorum should have been lost"));
     }
 
-    [Test]
-    public void Holdup_OfAVoterThatIsKilled_EndsWithTheKill()
+    [TestCase(HistoryFormat.Version, 35)]
+    [TestCase(FaultChecked.FirstFormat - 1, 20)]
+    public void Holdup_OfAVoterThatIsKilled_EndsWithTheKillOnlyInEarlierFormats(int format, int until)
     {
-        var story = new Story().StallDisk("zookeeper-b-1", from: 12, until: 35);
+        var story = new Story().InFormat(format).StallDisk("zookeeper-b-1", from: 12, until: 35);
 
-        Assert.That(Holdup.All(story.History).Single().Until, Is.EqualTo(S(20)));
+        Assert.That(Holdup.All(story.History).Single().Until, Is.EqualTo(S(until)));
     }
 
     [Test]

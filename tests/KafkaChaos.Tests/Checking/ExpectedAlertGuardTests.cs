@@ -30,7 +30,7 @@ internal sealed class ExpectedAlertGuardTests
     {
         var story = hasFault ? new Story() : FaultStory.Quiet();
 
-        var fact = Decide(Evaluated(story.InCurrentFormat()), within: null);
+        var fact = Decide(Evaluated(story), within: null);
 
         Assert.That((fact.Verdict, fact.Doubt), Is.EqualTo((verdict, doubt)));
     }
@@ -103,7 +103,7 @@ internal sealed class ExpectedAlertGuardTests
     [TestCase(32, false, ExpectedResult = Verdict.Passed)]
     public Verdict MustStaySilent_WithARuleThatWaits_NeedsThatTime(int waits, bool isCurrent)
     {
-        var story = isCurrent ? new Story().InCurrentFormat() : new Story();
+        var story = isCurrent ? new Story() : new Story().InFormat(10);
         story.Add(new AlertsEvaluated([new(Alert, "up == 0", S(waits))], S(5), S(51), S(2)) { At = S(52) });
         return Decide(story, within: null).Verdict;
     }

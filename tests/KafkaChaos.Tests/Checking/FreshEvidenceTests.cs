@@ -98,9 +98,7 @@ internal sealed class FreshEvidenceTests
     [TestCase(5, Verdict.Inconclusive)]
     public void Software_WithoutLoggedVersions_PassesOnlyInEarlierFormats(int format, Verdict expected)
     {
-        var story = new Story();
-        story.Remove<LogLine>(line => line.Sign == LogSign.Release);
-        story.Change<RunStarted>(_ => true, started => started with { Format = format });
+        var story = new Story { AddsVersions = false }.InFormat(format);
 
         Assert.That(Checks.Run("software", story.Trial).Single().Verdict, Is.EqualTo(expected));
     }

@@ -147,7 +147,7 @@ internal sealed class HarnessGuardTests
     [TestCase(false, Verdict.Inconclusive)]
     public void Exit_HeapIsFull_IsUnexpectedUnlessTheScenarioStatesItsSize(bool isStated, Verdict verdict)
     {
-        var story = new Story().InCurrentFormat();
+        var story = new Story();
         var topology = story.Scenario.Topology;
         var small = new Hardware(null, null, null, null) { HeapBytes = 64 << 20 };
         var nodes = topology.Nodes.Select(node => isStated && node.Name == A ? node with { Hardware = small } : node);

@@ -114,9 +114,10 @@ internal sealed class HistoryDoubtTests
     [Test]
     public void InconclusiveCheck_HasNoCause_GetsOneOnlyFromAnIncompleteHistory([Values] bool isComplete)
     {
-        var trial = isComplete ? Healthy().Finished() : Healthy().Trial;
+        var story = Healthy();
+        story.AddsContents = isComplete;
 
-        var finding = HistoryDoubts.Explain(trial.History, [new("own", Verdict.Inconclusive, "Who knows?", [], [])]).Single();
+        var finding = HistoryDoubts.Explain(story.History, [new("own", Verdict.Inconclusive, "Who knows?", [], [])]).Single();
 
         Assert.That(finding.Cause is null, Is.EqualTo(isComplete));
     }
@@ -145,7 +146,7 @@ internal sealed class HistoryDoubtTests
     private static Trial Recorded(Story story, bool isConverted)
     {
         var log = new EventLog { Lacks = isConverted ? [] : null };
-        foreach (var recorded in story.History.EndedBy().Events)
+        foreach (var recorded in story.History.Events)
         {
             log.Add(recorded);
         }

@@ -23,6 +23,7 @@ public sealed class HistoryFileTests
         story.Add(new FaultFailed(0, Fault.Kill, "kafka-b-1", "a \"reason\"\nin two lines") { At = TimeSpan.FromMilliseconds(1.5) });
         story.Add(new ProducerFailed(Story.Producer, ProducerFailure.Fatal, "fenced") { At = TimeSpan.FromTicks(7) });
         await using var recorder = new Recorder(_path);
+        story.AddsContents = false;
         foreach (var one in story.History.Events)
         {
             recorder.Record(one);

@@ -18,10 +18,10 @@ public sealed class NodeLossTests
     public void ABrokerThatIsBackBeforeItsSessionEndsLeadsOn(Fault fault)
     {
         var story = Brief(fault);
-        story.Passes();
+        Assert.That(story.OnlyObjects("recovery", Verdict.Inconclusive).Statement, Does.StartWith("No replica fell out of sync"));
         Assert.That(story.Find("leaders").Statement, Does.Contain("all 3 partitions kept their leaders"));
         Assert.That(story.Find("controller").Statement, Does.Contain("kept its session through the"));
-        Assert.That(story.Find("recovery").Figures, Has.One.EqualTo(new Figure("recovery-time", 0, "s")));
+        Assert.That(Checks.Run("recovery", story.Trial).Single().Figures, Has.One.EqualTo(new Figure("recovery-time", 0, "s")));
     }
 
     [Test]
@@ -39,6 +39,7 @@ public sealed class NodeLossTests
         Undone(story, 32);
         Fails(story, Consequences);
         Undone(story, 30.5);
+        story.Scenario = story.Scenario with { Expect = story.Scenario.Expect with { RecoveredWithin = null } };
         Assert.That(Of(story, Consequences), Has.All.Property(nameof(Finding.Verdict)).EqualTo(Verdict.Passed));
     }
 

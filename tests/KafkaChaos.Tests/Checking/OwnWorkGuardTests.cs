@@ -80,7 +80,7 @@ internal sealed class OwnWorkGuardTests
     public void Software_BrokersLogNoVersion_NeedsOneOfTheReleaseInANewHistory(
         bool isCurrent, Verdict verdict, params string[] silent)
     {
-        var story = isCurrent ? new Story().InCurrentFormat() : new Story().LogVersions();
+        var story = new Story().InFormat(isCurrent ? HistoryFormat.Version : 4).LogVersions();
         story.Remove<LogLine>(line => silent.Contains(line.Node));
 
         Assert.That(Find("software", story).Verdict, Is.EqualTo(verdict));

@@ -87,7 +87,7 @@ public sealed class QuorumReferenceTests
         }
 
         var trial = new Trial(Scenario, new History(events), new Expectations(true, S(1), S(1), S(1), S(0), Limit.AtMost(0L), Limit.AtMost(0L), Limit.AtMost(0L), S(1)));
-        return Judge.Of(trial, [Checks.Of("znode-loss"), Checks.Of("quorum-windows")]).Findings;
+        return [.. Checks.Run("znode-loss", trial), .. Checks.Run("quorum-windows", trial)];
     }
 
     /// <summary>A read of a session must show no less than any of its own requests that had ended when it began, and a version has one value.</summary>

@@ -25,7 +25,6 @@ internal sealed class StateStory
     {
         Story = kraft ? KRaftStory.Of() : new Story();
         Story.Scenario = Story.Scenario with { Steps = [] };
-        Story.Change<RunStarted>(_ => true, started => started with { Format = HistoryFormat.Version });
         Story.Remove<HistoryEvent>(recorded => recorded.At >= S(20) && recorded
             is FaultRequested or FaultApplied or NodeProcess or LogLine
             or PartitionState or MemberRole or BrokerRegistration or ControllerSeen);

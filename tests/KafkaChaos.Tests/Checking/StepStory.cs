@@ -26,7 +26,7 @@ internal sealed class StepStory
         Story.Remove<SessionRead>();
         Story.Change<SendOperation>(_ => true, send => send with { At = send.Scheduled + S(0.005) });
         Story.Change<QuorumWrite>(_ => true, write => write with { Outcome = Outcome.Ok, Error = null });
-        InFormat(HistoryFormat.Version);
+        (Story.AddsVersions, Story.AddsFaultChecks) = (false, false);
     }
 
     internal Story Story { get; } = FaultStory.Quiet();

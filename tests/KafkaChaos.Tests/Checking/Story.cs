@@ -17,8 +17,6 @@ internal static class Moment
 /// </summary>
 internal sealed class Story
 {
-    private bool _provesFaults;
-
     internal const string Topic = "orders";
     internal const string Producer = "producer-1";
     internal static readonly string[] Victims = ["zookeeper-b-1", "kafka-b-1"];
@@ -47,13 +45,32 @@ internal sealed class Story
     {
         (Scenario, _interval, _outcome) = (other.Scenario, other._interval, other._outcome);
         Events = [.. other.Events];
+        (AddsVersions, AddsFaultChecks, AddsContents) = (other.AddsVersions, other.AddsFaultChecks, other.AddsContents);
     }
 
     internal Scenario Scenario { get; set; }
 
     internal List<HistoryEvent> Events { get; private set; } = [];
 
-    internal History History => new([.. Events.Concat(FaultChecks()).OrderBy(one => one.At)]);
+    /// <summary>Whether every node logs the version of its image.</summary>
+    internal bool AddsVersions { get; set; } = true;
+
+    /// <summary>Whether every lasting fault is seen to hold, unless the story has such checks of its own.</summary>
+    internal bool AddsFaultChecks { get; set; } = true;
+
+    /// <summary>Whether a run that ended has the last line, which says what its history contains.</summary>
+    internal bool AddsContents { get; set; } = true;
+
+    /// <summary>The events, with the evidence that every real run records by itself.</summary>
+    internal History History
+    {
+        get
+        {
+            var versions = AddsVersions && !Of<RunStarted>().Any(started => started.Watched == true) ? LoggedVersions() : [];
+            var history = new History(Events.Concat(FaultChecks()).OrderBy(one => one.At).Concat(versions));
+            return AddsContents && Of<RunEnded>().Any() && !Of<Contents>().Any() ? history.EndedBy() : history;
+        }
+    }
 
     internal Trial Trial => Trials.Prepare(Scenario, History).Trial;
 
@@ -96,34 +113,41 @@ internal sealed class Story
         return this;
     }
 
-    /// <summary>Every node logs its version, as the current format requires.</summary>
+    /// <summary>Makes the versions that the nodes log events of the story, so that a test can change them.</summary>
     /// <returns>The story.</returns>
     internal Story LogVersions()
     {
-        foreach (var node in Scenario.Topology.Nodes)
-        {
-            var line = node.Kind == NodeKind.Kafka ? $"Kafka version: {Scenario.Topology.Kafka!.Version}" : "zookeeper.version=3.9.4-abc";
-            Add(new LogLine(node.Name, LogSign.Release, line) { At = S(1) });
-        }
-
+        Events.AddRange([.. LoggedVersions()]);
+        AddsVersions = false;
         return this;
     }
 
-    /// <summary>Makes it a history of the current format, which must prove its passes.</summary>
-    /// <returns>The story.</returns>
-    internal Story InCurrentFormat()
+    /// <returns>The story, as a history that states this format.</returns>
+    internal Story InFormat(int? format)
     {
-        Change<RunStarted>(_ => true, started => started with { Format = HistoryFormat.Version });
-        _provesFaults = true;
-        return LogVersions();
+        Change<RunStarted>(_ => true, started => started with { Format = format });
+        AddsContents &= format != 1;
+        return this;
     }
+
+    private IEnumerable<LogLine> LoggedVersions() =>
+        from node in Scenario.Topology.Nodes
+        let version = Of<ClusterDescribed>().LastOrDefault()?.Software.GetValueOrDefault(node.Name)?.Split(' ').ElementAtOrDefault(1)
+        where version is not null
+        let line = node.Kind == NodeKind.Kafka ? $"Kafka version: {version}" : $"zookeeper.version={version}-abc"
+        select new LogLine(node.Name, LogSign.Release, line) { At = S(1) };
 
     // A real run asks the kernel after each later step on the node, and before the one that ends the fault.
     private IEnumerable<HistoryEvent> FaultChecks()
     {
+        if (!AddsFaultChecks || Of<FaultChecked>().Any())
+        {
+            return [];
+        }
+
         return
             from applied in Of<FaultApplied>()
-            where _provesFaults && FaultKind.Of(applied.Fault).IsRechecked
+            where FaultKind.Of(applied.Fault).IsRechecked
             from later in Of<FaultRequested>()
             where later.At >= applied.At && later.Nodes.Contains(applied.Node)
             let isLast = FaultKind.Of(later.Fault).Ends(FaultKind.Of(applied.Fault))
@@ -147,7 +171,7 @@ internal sealed class Story
 
     private void Tell()
     {
-        Add(new RunStarted("run-1", Scenario.Name, DateTimeOffset.UnixEpoch, "test") { At = S(0) });
+        Add(new RunStarted("run-1", Scenario.Name, DateTimeOffset.UnixEpoch, "test") { At = S(0), Format = HistoryFormat.Version });
         Add(new PhaseBegan(Phase.StartingCluster) { At = S(0.1) });
         Before();
         Add(new PhaseBegan(Phase.Load) { At = S(10) });

@@ -47,7 +47,7 @@ internal sealed class UntestedTests
 
     [TestCaseSource(nameof(KeysThatALostZoneTests))]
     public void Expectation_ZoneOfAllLeadersIsLost_IsTested(string key) =>
-        Assert.That(Missed(new Story().InCurrentFormat().Consume(), Stated[key]), Is.Empty);
+        Assert.That(Missed(new Story().Consume(), Stated[key]), Is.Empty);
 
     [TestCaseSource(nameof(Keys))]
     public void Expectation_OlderHistory_KeepsItsVerdict(string key)
@@ -80,12 +80,12 @@ internal sealed class UntestedTests
 
     [Test]
     public void StaleLeader_LeaderIsKilled_IsNotTested() =>
-        Assert.That(Missed(new Story().InCurrentFormat(), Stated["stale-leader-at-most"]), Has.Count.EqualTo(1));
+        Assert.That(Missed(new Story(), Stated["stale-leader-at-most"]), Has.Count.EqualTo(1));
 
     [Test]
     public void StaleLeader_LeaderLivesAndStepsDownInTime_IsTested()
     {
-        var story = new Story().InCurrentFormat();
+        var story = new Story();
         story.Remove<NodeProcess>(process => process.Node == Leader);
         Assert.That(Missed(story, Stated["stale-leader-at-most"]), Is.Empty);
     }
@@ -156,7 +156,7 @@ internal sealed class UntestedTests
     [Test]
     public void Checks_ZoneOfAllLeadersIsLost_AreAllTestedButThoseOfFailedSends()
     {
-        var judgement = new Story().Transact().Consume().CompeteForLocks().InCurrentFormat().Judge();
+        var judgement = new Story().Transact().Consume().CompeteForLocks().Judge();
         Assert.That(
             judgement.NotTested.Select(finding => finding.Property),
             Is.EqualTo((string[])["aborted-read", "consumed-aborted"]));
@@ -173,7 +173,7 @@ internal sealed class UntestedTests
     [Test]
     public void Locks_NoSessionEverLosesToAnother_AreNotTested()
     {
-        var story = new Story().InCurrentFormat().CompeteForLocks();
+        var story = new Story().CompeteForLocks();
         story.Remove<LockOperation>(operation => operation.Outcome == Outcome.Failed);
         Assert.That(Missed(story, new()), Has.One.StartsWith("No session of the lock load"));
     }
@@ -183,7 +183,7 @@ internal sealed class UntestedTests
     [TestCase(10, true, false)]
     public void SilentAlert_WithItsWait_IsTestedOnlyIfItHadTimeToFire(int wait, bool isPendingAtEnd, bool isTested)
     {
-        var story = new Story().InCurrentFormat();
+        var story = new Story();
         story.Add(new AlertsEvaluated([new("NodeDown", "up == 0", S(wait))], S(5), S(51), S(2)) { At = S(52) });
         story.Add(new AlertRaised("NodeDown", new Dictionary<string, string>(), null, isPendingAtEnd ? null : S(47)) { At = S(45) });
         var silent = new Expectations { Alerts = new Dictionary<string, TimeSpan?> { ["NodeDown"] = null } };
@@ -196,7 +196,7 @@ internal sealed class UntestedTests
     [TestCase("producer.unavailable-at-most", true)]
     [TestCase("producer.lost", true)]
     public void Expectation_OfAWatchedRestart_IsTestedOnlyIfItIsSeenFromOutside(string key, bool isTested) =>
-        Assert.That(Missed(WatchedStory.Of().InCurrentFormat(), Stated[key]), Has.Count.EqualTo(isTested ? 0 : 1));
+        Assert.That(Missed(WatchedStory.Of(), Stated[key]), Has.Count.EqualTo(isTested ? 0 : 1));
 
     /// <returns>The statements of the required tests that didn't take place.</returns>
     private static List<string> Missed(Story story, Expectations stated)
@@ -209,7 +209,7 @@ internal sealed class UntestedTests
     /// <summary>A run without faults, in which every record is acknowledged at once.</summary>
     private static Story Calm(double interval = 0.5)
     {
-        var story = FaultStory.Quiet().InCurrentFormat();
+        var story = FaultStory.Quiet();
         var load = new Story(interval: interval);
         story.Scenario = story.Scenario with { Load = load.Scenario.Load };
         story.Keep(story.Events.Where(happened => !IsOfRecords(happened)).Concat(load.Events.Where(IsOfRecords)));

@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using KafkaChaos.Checking;
 using KafkaChaos.Histories;
+using KafkaChaos.Model;
 using KafkaChaos.Tests.Checking;
 using NUnit.Framework;
 
@@ -27,11 +28,34 @@ public sealed partial class HistoryFormatTests
             Assert.That(findings.Where(finding => finding.Verdict == Verdict.Failed).Select(finding => finding.Property), Is.EqualTo(Failed));
             Assert.That(findings.First(finding => finding.Property == "lost").Statement, Does.StartWith("1 of 2 acknowledged records"));
             Assert.That(findings.Where(finding => finding.Verdict == Verdict.Passed).Select(finding => finding.Property), Is.SupersetOf(Conclusive));
+            Assert.That(findings.First(finding => finding.Property == "recording").Verdict, Is.EqualTo(Verdict.Passed));
         }
         finally
         {
             File.Delete(path);
         }
+    }
+
+    [TestCase("example", "another 1.0", HistoryFormat.Version)]
+    [TestCase("39da7a13", "another 0.1.0", HistoryFormat.Version)]
+    [TestCase("example", "0.1.0", HistoryFormat.Version)]
+    [TestCase("39da7a13", "0.1.0+d881f7e1b12899810b8630639a6251bf7f3da220", 1)]
+    [TestCase("39da7a13", "0.1.0", 1)]
+    public void Format_NotStated_IsTheFirstOnlyIfKafkaChaosWroteIt(string run, string tool, int expected)
+    {
+        var history = new History([new RunStarted(run, "scenario", DateTimeOffset.UnixEpoch, tool) { At = TimeSpan.Zero }]);
+
+        Assert.That(history.Format, Is.EqualTo(expected));
+    }
+
+    [TestCase(null)]
+    [TestCase(HistoryFormat.Version)]
+    public void Expectation_WithNothingAtRisk_IsInconclusiveWhetherOrNotTheFormatIsStated(int? format)
+    {
+        var story = FaultStory.Quiet().InFormat(format);
+        story.Scenario = story.Scenario with { Expect = new(Lost: Limit.AtMost(0L)) };
+
+        Assert.That(story.Find("lost").Verdict, Is.EqualTo(Verdict.Inconclusive));
     }
 
     [GeneratedRegex(@"```jsonl\n(.*?)```", RegexOptions.Singleline)]

@@ -16,7 +16,6 @@ public sealed class FigureIdTests
         var all = typeof(FigureIds).GetFields().Select(field => (string)field.GetValue(null)!);
 
         var story = new Story().Consume();
-        story.Change<RunStarted>(_ => true, run => run with { Format = HistoryFormat.Version });
 
         var given = story.Judge().Findings.SelectMany(finding => finding.Figures).Select(figure => figure.Id);
 

@@ -33,7 +33,7 @@ internal sealed class NodeLimits
     private NodeLimits(Trial trial)
     {
         _trial = trial;
-        AreJudged = !trial.History.IsWatched && trial.History.Of<RunStarted>().Any(start => start.Format >= FirstFormat);
+        AreJudged = !trial.History.IsWatched && trial.History.Format >= FirstFormat;
         foreach (var node in AreJudged ? trial.Scenario.Topology.Nodes : [])
         {
             var limits = trial.Scenario.Topology.HardwareOf(node);

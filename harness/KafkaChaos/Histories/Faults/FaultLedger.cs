@@ -98,7 +98,7 @@ internal sealed class FaultLedger
         switch (recorded)
         {
             case RunStarted start:
-                _format = start.Format ?? 1;
+                _format = start.EffectiveFormat;
                 break;
             case FaultRequested request:
                 AddRequest(request);

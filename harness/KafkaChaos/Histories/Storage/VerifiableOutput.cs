@@ -80,7 +80,13 @@ internal sealed class VerifiableOutput
         var log = new EventLog { Lacks = [.. Lacks()] };
         var (zero, sends) = (_zero ?? 0, Sends().ToList());
         var produced = sends.Select(send => send.At).DefaultIfEmpty().Max();
-        log.Add(new RunStarted("unknown", "verifiable", DateTimeOffset.FromUnixTimeMilliseconds(zero), "VerifiableProducer") { At = TimeSpan.Zero, Format = _hasTotal ? HistoryFormat.Version : null });
+
+        // Without the producer's total, the output doesn't say what it contains, and neither does format 1.
+        log.Add(new RunStarted("unknown", "verifiable", DateTimeOffset.FromUnixTimeMilliseconds(zero), "VerifiableProducer")
+        {
+            At = TimeSpan.Zero,
+            Format = _hasTotal ? HistoryFormat.Version : 1,
+        });
         log.Add(new PhaseBegan(Phase.Load) { At = TimeSpan.Zero });
         sends.ForEach(log.Add);
         log.Add(new PhaseBegan(Phase.FinalRead) { At = produced });

@@ -25,7 +25,7 @@ internal sealed class Exposure
 
     public static Exposure Of(Trial trial) => RunAnalysis.PartOf(trial, run => new Exposure(run));
 
-    /// <summary>Whether a history must prove its passes. Older ones and other tools' keep their verdicts.</summary>
+    /// <summary>Whether a history must prove its passes. Older ones can't, nor can the verifiable clients' output.</summary>
     public static bool MustBeProved(History history) => history.Format >= FirstFormatWithProofs && history.Lacks is null;
 
     /// <summary>One for each step on the cluster that is no undo.</summary>

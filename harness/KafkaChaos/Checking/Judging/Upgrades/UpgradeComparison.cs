@@ -192,7 +192,7 @@ internal static class UpgradeComparison
         var topics = first.Count(answer => answer.Subject == SurveySubject.TopicAfterRollback);
 
         // Before format 16, no survey created a topic after a rollback.
-        var createsTopics = trial.History.Of<RunStarted>().Any(run => run.Format >= 16);
+        var createsTopics = trial.History.Format >= 16;
         if (createsTopics && topics < steps.Count(ClusterSurveyed.RollsBack))
         {
             return [new(step, new(SurveySubject.TopicAfterRollback, null))];
