@@ -23,7 +23,7 @@ internal sealed class MainUseTests : ClusterTest
             topics: { payments: { partitions: 3, replication: 3, min.insync.replicas: 2 } }
             """);
 
-        var runs = await RunAsync("upgrade", "--topology", layout, "--to", "4.3.1", "--only", "whole-way");
+        var runs = await RunAsync(ExitCode.Inconclusive, "upgrade", "--topology", layout, "--to", "4.3.1", "--only", "whole-way");
 
         var run = runs.Single();
         var lastReleases = run.History.Of<LogLine>()
@@ -31,6 +31,9 @@ internal sealed class MainUseTests : ClusterTest
             .GroupBy(line => line.Node, (_, lines) => lines.MaxBy(line => line.At)!.Text);
         var judgement = run.Judge();
         var comparisons = judgement.Findings.Where(finding => finding.Property == "upgrade" && !finding.NotTested);
+        var errors = XDocument.Load(Path.Combine(Results, "junit.xml")).Descendants("error").Select(error => error.Value);
+        Assert.That(judgement.Verdict, Is.EqualTo(Verdict.Passed), $"{judgement}");
+        Assert.That(errors.Single(), Does.Contain("with-a-zone-lost-in-each-stage did not run"));
         Assert.That(lastReleases.ToList(), Has.Count.EqualTo(3).And.All.Contains("4.3.1"));
         Assert.That(comparisons.Select(finding => finding.Verdict), Is.Not.Empty.And.All.EqualTo(Verdict.Passed));
         Assert.That(judgement.Impact!.AcknowledgedRecords, Is.Positive);
@@ -75,7 +78,7 @@ internal sealed class MainUseTests : ClusterTest
             spread: true
             """);
 
-        var runs = await RunAsync(batch);
+        var runs = await RunAsync(ExitCode.Passed, batch);
 
         var lostByNodesDown = runs.ToLookup(
             run => run.History.Of<FaultRequested>().First().Nodes.Count, run => run.Judge().Impact!.LostRecords);
@@ -108,12 +111,12 @@ internal sealed class MainUseTests : ClusterTest
         return path;
     }
 
-    private async Task<RecordedRun[]> RunAsync(params string[] arguments)
+    private async Task<RecordedRun[]> RunAsync(int expected, params string[] arguments)
     {
         var (code, output) = await OnceMore.IfInDoubtAsync(
             () => RunOnLookAlikesAsync([.. arguments, "--runs", Results]),
             clear: () => Directory.Move(Results, Path.Combine(Runs, $"repeated-{Guid.NewGuid():N}")));
-        Assert.That(code, Is.EqualTo(ExitCode.Passed), output);
+        Assert.That(code, Is.EqualTo(expected), output);
 
         var histories = Directory.GetFiles(Results, "history.jsonl", SearchOption.AllDirectories);
         return await Task.WhenAll(histories.Select(history => RecordedRun.ReadAsync(history, CancellationToken.None)));

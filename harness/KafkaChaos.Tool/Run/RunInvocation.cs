@@ -75,7 +75,7 @@ internal sealed class RunInvocation(ParseResult parsed, SharedRunOptions shared)
         var table = await rehearsal.ReadAsync(result, CancellationToken.None);
         WholeFile.Write(Folder.PageOf(rehearsal), UpgradePage.Of(table, Options.Runs));
         result = table.Conclude(result);
-        result = table.IsUnsafe ? BatchRunner.Save(plan, result, Options.Runs) : result;
+        result = table.IsUnsafe || table.IsIncomplete ? BatchRunner.Save(plan, result, Options.Runs) : result;
         shared.Result.Write(parsed, result, table, Folder.PageOf(rehearsal));
         return ExitCode.Of(result);
     }

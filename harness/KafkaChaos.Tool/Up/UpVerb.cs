@@ -78,12 +78,14 @@ internal sealed class UpVerb : Verb
     /// <param name="command">Its exit code; 0 if there is no command.</param>
     /// <param name="run">What the run came to.</param>
     /// <param name="wasAborted">Whether the run ended before anybody asked it to.</param>
-    internal static int ExitCodeOf(int command, RunResult run, bool wasAborted) => run switch
+    /// <param name="canPass">False if a request failed, which the test may have overlooked.</param>
+    internal static int ExitCodeOf(int command, RunResult run, bool wasAborted, bool canPass) => run switch
     {
         { Cancelled: true } => ExitCode.Cancelled,
         _ when command != 0 => command,
         { Judgement.Verdict: Verdict.Failed } => ExitCode.Failed,
-        _ => wasAborted ? ExitCode.Environment : ExitCode.Passed,
+        _ when wasAborted => ExitCode.Environment,
+        _ => canPass ? ExitCode.Passed : ExitCode.Inconclusive,
     };
 
     /// <summary>Does on the user's machine what the same command asks for from Docker's.</summary>
@@ -129,6 +131,7 @@ internal sealed class UpVerb : Verb
         RunResult run;
         int commandCode;
         bool wasAborted;
+        bool canPass;
         string? scenario;
         using (view)
         {
@@ -147,16 +150,18 @@ internal sealed class UpVerb : Verb
             session.End();
             run = await session.Completion;
             scenario = session.SavedScenario;
+            canPass = session.CanPass;
         }
 
-        return await ReportAsync(parsed, run, scenario, commandCode, wasAborted);
+        return await ReportAsync(parsed, run, scenario, commandCode, wasAborted, canPass);
     }
 
     /// <returns>The exit code.</returns>
-    private async Task<int> ReportAsync(ParseResult parsed, RunResult run, string? scenario, int commandCode, bool wasAborted)
+    private async Task<int> ReportAsync(
+        ParseResult parsed, RunResult run, string? scenario, int commandCode, bool wasAborted, bool canPass)
     {
-        var code = ExitCodeOf(commandCode, run, wasAborted);
-        var wasUneventful = scenario is null && ExitCodeOf(command: 0, run, wasAborted) == ExitCode.Passed;
+        var code = ExitCodeOf(commandCode, run, wasAborted, canPass);
+        var wasUneventful = scenario is null && ExitCodeOf(command: 0, run, wasAborted, canPass) == ExitCode.Passed;
         if (wasUneventful && _result.AreBrief(parsed))
         {
             Console.WriteLine("Your tests asked for no fault, so there is nothing to judge.");

@@ -82,7 +82,7 @@ internal sealed class RehearsalVariants : IRehearsal
         {
             Headline = string.Join(' ', refusals.Concat(tables.Select(table => table.Headline))),
             IsUnsafe = tables.Exists(table => table.IsUnsafe),
-            IsIncomplete = tables.Exists(table => table.IsIncomplete),
+            IsIncomplete = _refused.Count > 0 || tables.Exists(table => table.IsIncomplete),
             Rows = [.. tables.SelectMany(table => table.Rows)],
             Runs = [.. tables.SelectMany(table => table.Runs)],
             Facts =

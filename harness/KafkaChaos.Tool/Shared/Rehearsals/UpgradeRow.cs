@@ -72,7 +72,7 @@ internal sealed record UpgradeTable(string Headline, IReadOnlyList<UpgradeRow> R
     /// <summary>What was rehearsed.</summary>
     public string Subject { get; init; } = "an upgrade";
 
-    /// <summary>Whether a run of its stages failed or had damage, as the headline then says.</summary>
+    /// <summary>Whether a run of its stages failed, had damage or needed the restart of a hung broker, as the headline then says.</summary>
     public bool IsUnsafe { get; init; }
 
     /// <summary>Whether its headline gives no answer, because a run that decides was left out or proved nothing.</summary>
@@ -94,7 +94,7 @@ internal sealed record UpgradeTable(string Headline, IReadOnlyList<UpgradeRow> R
     /// <summary>The same in a sentence; empty where nothing was measured.</summary>
     public string WritesTold => Writes is { } writes ? $"Half of all writes took up to {Durations.Milliseconds(writes.Before)} before the upgrade, and {Durations.Milliseconds(writes.After)} after it." : "";
 
-    /// <summary>A job that rehearses a change must not be green if the change is unsafe, even if each run passed.</summary>
+    /// <summary>A job that rehearses a change must not be green if it is unsafe or untested, even if each run passed.</summary>
     public BatchResult Conclude(BatchResult result) => result with
     {
         WhyUnsafe = IsUnsafe ? Headline : null,

@@ -11,7 +11,7 @@ internal sealed class UpgradeHeadline(UpgradeRehearsal rehearsal, BatchResult re
     /// <summary>What the runs lacked of the cluster.</summary>
     public IReadOnlyList<string> Missing { get; init; } = rehearsal.Missing;
 
-    public bool IsUnsafe => OfStages.Any(entry => RehearsedRuns.IsUnsafe(entry.Outcome));
+    public bool IsUnsafe => OfStages.Any(entry => RehearsedRuns.IsUnsafe(entry.Outcome) || HadHungBroker(entry));
 
     public bool IsIncomplete => !IsUnsafe && !HasReleaseFailed && Unpassed().Exists(entry => Forward.Contains(entry.Name));
 
@@ -33,6 +33,11 @@ internal sealed class UpgradeHeadline(UpgradeRehearsal rehearsal, BatchResult re
         ? run with { Outcome = BatchOutcomes.Of(judgement with { Verdict = Verdict.Passed }) }
         : run;
 
+    // Nobody restarts it in production. The hang is a race, so a try that was repeated counts, too.
+    private static bool HadHungBroker(BatchEntry entry) => entry.Runs
+        .SelectMany(run => run.Judgement?.Impact?.Interventions ?? [])
+        .Any(intervention => intervention.Kind == InterventionKind.RestartAfterHang);
+
     private IEnumerable<string?> Remarks() => result.Entries
         .Where(entry => _ofRelease.Contains(entry) || entry.Outcome == BatchOutcome.Known)
         .Select(ReleaseRow.Remark);
@@ -45,7 +50,9 @@ internal sealed class UpgradeHeadline(UpgradeRehearsal rehearsal, BatchResult re
         if (IsUnsafe)
         {
             var ran = unpassed.Where(entry => entry.Outcome != BatchOutcome.NotRun);
-            return $"Not every way {_way} is safe{limit}: {OutcomesOf(ran)}.";
+            var hangs = OfStages.Where(HadHungBroker).Select(entry => $"a broker hung in {entry.Name}");
+            var reasons = hangs.Prepend(OutcomesOf(ran)).Where(reason => reason.Length > 0);
+            return $"Not every way {_way} is safe{limit}: {string.Join("; ", reasons)}.";
         }
 
         if (HasReleaseFailed)

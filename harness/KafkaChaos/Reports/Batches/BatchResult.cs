@@ -69,13 +69,18 @@ internal sealed record BatchResult(string Name, DateTimeOffset Started, TimeSpan
     /// <summary>Why the change that it rehearsed is not safe; otherwise null. It fails then, even if each run passed.</summary>
     public string? WhyUnsafe { get; init; }
 
-    /// <summary>Why it doesn't tell whether the change that it rehearsed is safe; otherwise null. Its runs still give the outcome.</summary>
+    /// <summary>Why it doesn't tell whether the change that it rehearsed is safe; otherwise null. It can't pass then.</summary>
     public string? WhyIncomplete { get; init; }
 
     /// <summary>The worst of all.</summary>
-    public BatchOutcome Outcome => WhyUnsafe is null
-        ? Entries.Select(entry => entry.Outcome).DefaultIfEmpty(BatchOutcome.NotRun).Max()
-        : BatchOutcome.Failed;
+    public BatchOutcome Outcome =>
+        WhyUnsafe is not null ? BatchOutcome.Failed
+        : IsOnlyIncomplete ? BatchOutcome.Inconclusive
+        : WorstOfEntries;
+
+    private BatchOutcome WorstOfEntries => Entries.Select(entry => entry.Outcome).DefaultIfEmpty(BatchOutcome.NotRun).Max();
+
+    private bool IsOnlyIncomplete => WhyIncomplete is not null && WorstOfEntries < BatchOutcome.Inconclusive;
 
     /// <summary>The worst first; equal ones as they were given.</summary>
     public IEnumerable<BatchEntry> WorstFirst => Entries.OrderByDescending(entry => entry.Outcome);
@@ -96,7 +101,7 @@ internal sealed record BatchResult(string Name, DateTimeOffset Started, TimeSpan
         {
             var counts = BatchOutcomes.Headline([.. Entries.Select(entry => entry.Outcome)], passedToo: true);
             return WhyUnsafe is not null ? $"Not safe. {counts}"
-                : WhyIncomplete is not null && Outcome < BatchOutcome.Inconclusive ? "The rehearsal is incomplete."
+                : IsOnlyIncomplete ? "The rehearsal is incomplete."
                 : counts;
         }
     }

@@ -43,7 +43,12 @@ internal static class GitHubReport
             where entry.Outcome >= BatchOutcome.Inconclusive
             let title = $"{entry.Name}: {BatchOutcomes.Word(entry.Outcome)}"
             select Annotation(entry.Outcome >= BatchOutcome.NotStarted, title, entry.Reasons);
-        return batch.WhyUnsafe is { } why ? scenarios.Prepend(Annotation(true, $"{batch.Name}: not safe", [why])) : scenarios;
+        return batch switch
+        {
+            { WhyUnsafe: { } why } => scenarios.Prepend(Annotation(true, $"{batch.Name}: not safe", [why])),
+            { WhyIncomplete: { } why } => scenarios.Prepend(Annotation(false, $"{batch.Name}: incomplete", [why])),
+            _ => scenarios,
+        };
     }
 
     private static string Annotation(bool isError, string title, IEnumerable<string> lines) =>

@@ -26,9 +26,13 @@ internal static class JUnitReport
             from round in entry.Runs.GroupBy(run => run.Round)
             let name = round.Key == 1 ? entry.Name : $"{entry.Name} {round.Key}"
             select new Suite(name, round.Last().Took, Cases(round.Last()), round.Last().Judgement?.Impact);
-        Suite[] whole = batch.WhyUnsafe is { } why
-            ? [new(batch.Name, TimeSpan.Zero, [new("safe", Failure, "failed", why, why)], null)]
-            : [];
+        var safe = batch switch
+        {
+            { WhyUnsafe: { } why } => new Case("safe", Failure, "failed", why, why),
+            { WhyIncomplete: { } why } => new Case("safe", Error, "inconclusive", why, why),
+            _ => null,
+        };
+        Suite[] whole = safe is null ? [] : [new(batch.Name, TimeSpan.Zero, [safe], null)];
         return Write([.. whole, .. runs]);
     }
 

@@ -58,6 +58,9 @@ internal sealed class ClusterSession : ILiveCluster, IAsyncDisposable
 
     public bool IsEnding => _ending.IsCancellationRequested || Completion.IsCompleted;
 
+    /// <summary>False once a request has failed, after which the run can't pass any more.</summary>
+    public bool CanPass => _steps.Reservation is null;
+
     /// <summary>Whether a fault stopped an earlier test's topic. Only a reset can tell whether that counts.</summary>
     public bool HasStoppedLeftovers => _twinless?.HasStoppedLeftovers == true;
 
@@ -235,7 +238,9 @@ internal sealed class ClusterSession : ILiveCluster, IAsyncDisposable
     {
         try
         {
-            return await work(token);
+            var answer = await work(token);
+            _steps.Reservation ??= answer.Outcome == StepOutcome.Failed ? $"A request failed: {answer.Error}" : null;
+            return answer;
         }
         catch (Exception reason) when (reason is ScenarioException || !Run.IsBug(reason))
         {

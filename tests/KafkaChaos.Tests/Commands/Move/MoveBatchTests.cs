@@ -122,7 +122,12 @@ internal sealed class MoveBatchTests
         var result = (await rehearsal.ReadAsync(passed, CancellationToken.None)).Conclude(passed);
 
         Assert.That(result.Headline, isIncomplete ? Does.Not.Contain("passed") : Does.Contain("passed"));
-        Assert.That(ExitCode.Of(result), Is.EqualTo(ExitCode.Passed));
+        Assert.That(ExitCode.Of(result), Is.EqualTo(isIncomplete ? ExitCode.Inconclusive : ExitCode.Passed));
+        var errors = XDocument.Parse(JUnitReport.Of(result)).Descendants("testcase")
+            .Where(test => (string?)test.Attribute("name") == "safe")
+            .Elements("error");
+        Assert.That(errors.Select(error => error.Value), Has.Exactly(isIncomplete ? 1 : 0).StartsWith("This doesn't tell"));
+        Assert.That(GitHubReport.Annotations(result), Has.Exactly(isIncomplete ? 1 : 0).Contains("This doesn't tell"));
     }
 
     [Test]

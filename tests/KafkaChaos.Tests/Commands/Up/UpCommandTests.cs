@@ -17,7 +17,17 @@ public sealed class UpCommandTests
     {
         var run = new RunResult(new(verdict, "run", "up", "?", []), new("folder"), Cancelled: false);
 
-        Assert.That(UpVerb.ExitCodeOf(command, run, wasAborted), Is.EqualTo(expected));
+        Assert.That(UpVerb.ExitCodeOf(command, run, wasAborted, canPass: true), Is.EqualTo(expected));
+    }
+
+    [TestCase(0, Verdict.Inconclusive, ExpectedResult = 2)]
+    [TestCase(0, Verdict.Failed, ExpectedResult = 1)]
+    [TestCase(7, Verdict.Inconclusive, ExpectedResult = 7)]
+    public int ExitCode_AfterAFailedRequest_IsNeverZero(int command, Verdict verdict)
+    {
+        var run = new RunResult(new(verdict, "run", "up", "?", []), new("folder"), Cancelled: false);
+
+        return UpVerb.ExitCodeOf(command, run, wasAborted: false, canPass: false);
     }
 
     [Test]

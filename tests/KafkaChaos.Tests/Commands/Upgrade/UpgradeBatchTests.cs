@@ -240,16 +240,23 @@ internal sealed class UpgradeBatchTests
     }
 
     [Test]
-    public async Task Headline_BrokerWasRestartedForTheHang_SaysSo()
+    public async Task Headline_BrokerWasRestartedForTheHang_IsNotSafe()
     {
-        var judgement = new Judgement(Verdict.Passed, "run", "whole-way", "", []) { Workaround = "kafka-b-1 hung." };
-        var run = new BatchRun(1, BatchOutcome.Passed, RunSummary.Of(judgement), TimeSpan.Zero, judgement);
+        var restart = new Intervention(InterventionKind.RestartAfterHang, TimeSpan.Zero, ["kafka-b-1"], "kafka-b-1 hung.");
+        var judgement = new Judgement(Verdict.Passed, "run", "whole-way", "", [])
+        {
+            Workaround = restart.Text,
+            Impact = new RunImpact { Interventions = [restart] },
+        };
+        var run = new BatchRun(1, BatchOutcome.Passed, new RunSummary("Passed.", null, null), TimeSpan.Zero, judgement);
         BatchEntry[] entries = [new("whole-way", [run]), new("with-a-zone-lost-in-each-stage", [run with { Judgement = null }])];
         var result = new BatchResult("upgrade", DateTimeOffset.UnixEpoch, TimeSpan.Zero, entries, false);
 
         var table = await Of(ZooKeeper, "3.9.2", "4.3.1").ReadAsync(result, CancellationToken.None);
 
-        Assert.That(table.Headline, Does.StartWith("The cluster can go").And.EndWith("In whole-way, kafka-b-1 hung."));
+        Assert.That(table.Headline, Does.StartWith("Not every way from Kafka 3.9.2 to 4.3.1 is safe: a broker hung in whole-way."));
+        Assert.That(table.Headline, Does.EndWith("In whole-way, kafka-b-1 hung."));
+        Assert.That(ExitCode.Of(table.Conclude(result)), Is.EqualTo(ExitCode.Failed));
         Assert.That(entries[0].Reasons, Is.EqualTo((string[])["kafka-b-1 hung."]));
     }
 

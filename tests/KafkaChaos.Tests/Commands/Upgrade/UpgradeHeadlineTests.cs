@@ -74,6 +74,23 @@ internal sealed class UpgradeHeadlineTests
     private static Task<RecordedRun> ReadAsync(string name) => StoredOutages.ReadFileAsync(
         Path.Combine(Repository.Root, "tests", "KafkaChaos.Tests", "Rehearsals", name, "history.jsonl.gz"));
 
+    [Test]
+    public async Task Variants_OnePassesAndOneDoesNotFit_IsInconclusive()
+    {
+        var layout = new Layout("mine", null, (YamlMap)YamlDocument.Parse(Layout, "mine.yaml", new Problems())!);
+        var variants = RehearsalVariants.Of(
+            layout.Read().Releases,
+            [new(NodeKind.Kafka, "3.9.2"), new(NodeKind.Kafka, "4.3.1")],
+            releases => UpgradeBatch.Of(UpgradeLayout.With(layout, releases), "4.3.1", UpgradePlatform.Kafka));
+        var passed = RunOf(new Checking.Story().Judge());
+        var entries = variants.Items.Where(item => item.Skipped is null).Select(item => new BatchEntry(item.Name, [passed]));
+        var result = new BatchResult("upgrade", DateTimeOffset.UnixEpoch, TimeSpan.Zero, [.. entries], false);
+
+        var table = await variants.ReadAsync(result, CancellationToken.None);
+
+        Assert.That((ExitCode.Of(result), ExitCode.Of(table.Conclude(result))), Is.EqualTo((ExitCode.Passed, ExitCode.Inconclusive)));
+    }
+
     [TestCase(BatchOutcome.Failed), TestCase(BatchOutcome.Damaged)]
     public async Task Variants_OnePassesOneIsUnsafeAndOneDoesNotFit_EachHasItsOwnAnswer(BatchOutcome harmful)
     {
