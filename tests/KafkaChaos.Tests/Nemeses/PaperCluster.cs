@@ -42,6 +42,11 @@ internal sealed class PaperCluster : PaperRun, ICluster
 
     public INodeNames? Names { get; init; }
 
+    /// <summary>What whoever makes a Kafka client gets instead.</summary>
+    public Exception? ClientFailure { get; set; }
+
+    ClusterAccess ICluster.Access => ClientFailure is null ? new(((ICluster)this).Bootstrap) : throw ClientFailure;
+
     public PaperContainer this[string node] => ((PaperNode)this.Named(node)).Container;
 
     public string MeansOf(Fault fault) => "on paper";

@@ -33,9 +33,16 @@ internal sealed class TrackedReader(RunObservers observers)
             .ToDictionary(NameOf, LogOf);
         if (hasRecovered && logs.Count > 0)
         {
-            using var ends = new LogEnds(observers.Cluster.Access, [.. logs.Keys]);
-            var starts = await ends.BeginningsAsync(LogEnds.RequestTimeout, token);
-            await OwnThread.RunAsync(() => Read(starts.Keys.ToDictionary(known => known, known => logs[known]), token));
+            try
+            {
+                using var ends = new LogEnds(observers.Cluster.Access, [.. logs.Keys]);
+                var starts = await ends.BeginningsAsync(LogEnds.RequestTimeout, token);
+                await OwnThread.RunAsync(() => Read(starts.Keys.ToDictionary(known => known, known => logs[known]), token));
+            }
+            catch (Exception failure) when (!Run.IsBug(failure))
+            {
+                // The records are handed over only once. Their logs must be recorded as unread, or nothing would miss them.
+            }
         }
 
         foreach (var log in logs.Values)
