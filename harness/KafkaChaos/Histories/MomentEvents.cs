@@ -1,8 +1,10 @@
 namespace KafkaChaos.Histories;
 
-/// <summary>A step has waited for a moment. The event follows the step, or the end of a wait in vain.</summary>
+/// <summary>
+/// A step has waited for a moment. The event follows the step, or the end of a wait in vain. A step's last one counts.
+/// </summary>
 /// <param name="Step">The step's index, from 0.</param>
-/// <param name="Inside">Whether its fault took effect before the moment was over.</param>
+/// <param name="Inside">Whether its fault is known to have taken effect before the moment was over.</param>
 internal sealed record MomentAwaited(int Step, bool Inside) : HistoryEvent
 {
     /// <summary>The node that had the moment. This and the other fields are null if the moment never came.</summary>
@@ -19,6 +21,12 @@ internal sealed record MomentAwaited(int Step, bool Inside) : HistoryEvent
 
     /// <summary>When the fault took effect on the last of its nodes.</summary>
     public TimeSpan? Effect { get; init; }
+
+    /// <summary>
+    /// The text of <c>until</c>, if its line had not come by the end of the step. If a log has that text at the end of the
+    /// run, a second event without this field records the hit.
+    /// </summary>
+    public string? UnseenEnd { get; init; }
 }
 
 /// <summary>A round has missed a moment, so its other steps are left out. The undos that follow end its faults.</summary>

@@ -14,6 +14,9 @@ internal sealed record MomentSign(Func<Node, bool> IsOf, Regex Begins, Regex? En
     /// <summary>Whether the line only names a new leader, and the moment begins with that leader's first write.</summary>
     public bool AwaitsWrite { get; init; }
 
+    /// <summary>The text of <see cref="Ends"/> if a user typed it, so that perhaps no node ever logs it.</summary>
+    public string? TypedEnd { get; init; }
+
     public bool IsEndOf(string beginning, string line) =>
         Ends?.Match(line) is { Success: true } end && end.Groups["log"].Value == Begins.Match(beginning).Groups["log"].Value;
 }
@@ -76,7 +79,10 @@ internal sealed record ProtocolMoment(string Name, string Clause, string Owners,
         $"after \"{text}\"",
         $"a node logs \"{text}\"",
         "nodes",
-        new MomentSign(_ => true, new(Regex.Escape(text)), until is null ? null : new(Regex.Escape(until))));
+        new MomentSign(_ => true, new(Regex.Escape(text)), until is null ? null : new(Regex.Escape(until)))
+        {
+            TypedEnd = until,
+        });
 
     /// <returns>Null if such a node never has this moment.</returns>
     public MomentSign? SignOf(Node node) => Signs.FirstOrDefault(sign => sign.IsOf(node));

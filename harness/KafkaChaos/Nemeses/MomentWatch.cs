@@ -55,13 +55,16 @@ internal sealed class MomentWatch(Recorder recorder) : IDisposable
     }
 
     /// <summary>Records the moment of a step that is done.</summary>
-    /// <returns>Whether the step's fault fell inside.</returns>
+    /// <returns>Whether the step's fault fell inside, as far as the log tells by now.</returns>
     public async Task<bool> RecordAsync(int step, BegunMoment begun, CancellationToken token)
     {
         var ended = begun.Sign.Ends is null ? begun.At + ProtocolMoment.UsualLength : await FindEndAsync(begun, token);
         var effect = EffectOf(step);
         var isInside = !(ended <= effect);
-        recorder.Record(new MomentAwaited(step, isInside)
+
+        // A mistyped end never comes either. MomentEnds records the hit once the logs show that the text exists.
+        var unseenEnd = ended is null ? begun.Sign.TypedEnd : null;
+        recorder.Record(new MomentAwaited(step, isInside && unseenEnd is null)
         {
             At = recorder.Now,
             Node = begun.Node.Name,
@@ -69,6 +72,7 @@ internal sealed class MomentWatch(Recorder recorder) : IDisposable
             Began = begun.At,
             Ended = ended,
             Effect = effect,
+            UnseenEnd = unseenEnd,
         });
         return isInside;
     }

@@ -31,7 +31,11 @@ public sealed partial class NodeLogs
     }
 
     /// <summary>Records the signs in what <see cref="KeepAsync"/> wrote, and writes a <see cref="LogSummary"/> and a <see cref="DiskForecast"/> beside it.</summary>
-    public Task RecordSignsAsync(string folder, CancellationToken token) => FindSignsAsync(folder, _recorder.Record, token);
+    public async Task RecordSignsAsync(string folder, CancellationToken token)
+    {
+        await FindSignsAsync(folder, _recorder.Record, token);
+        MomentEnds.RecordHits(_topology, _recorder, folder);
+    }
 
     /// <summary>Keeps the logs so far, and returns their signs. The history gets them only once, at the end.</summary>
     internal async Task<List<HistoryEvent>> PeekAsync(string folder, CancellationToken token)
@@ -101,5 +105,5 @@ public sealed partial class NodeLogs
         return sign;
     }
 
-    private static string PathOf(string folder, string node) => Path.Combine(folder, $"{node}.log");
+    internal static string PathOf(string folder, string node) => Path.Combine(folder, $"{node}.log");
 }

@@ -52,6 +52,19 @@ internal sealed class MomentsTests
         Find(Rounds(testsRelease: false, false), Moments.Property).Single().Cause,
         Is.EqualTo("Step 1 hit 25 ms after the moment election on zookeeper-a-1, which lasted 100 ms."));
 
+    [Test]
+    public void Until_InNoLog_IsNamedAsTheCause()
+    {
+        var typo = new Await(new Condition.LoggedLine("Reading", "bindng"), S(5));
+        var story = Rounds(testsRelease: false, false)
+            .Edit(scenario => scenario with { Steps = [scenario.Steps[0] with { When = typo }, scenario.Steps[1]] })
+            .Change<MomentAwaited>(awaited => awaited with { Ended = null, UnseenEnd = "bindng" });
+
+        Assert.That(
+            Find(story, Moments.Property).Single().Cause,
+            Is.EqualTo("Step 1 may have come after the moment after \"Reading\": no log shows its end, \"bindng\"."));
+    }
+
     [TestCase(true, ExpectedResult = 0)]
     [TestCase(false, ExpectedResult = 2)]
     public int Steps_ThatWereNotTaken_AreInDoubtUnlessTheirRoundWasUndone(bool isUndone)

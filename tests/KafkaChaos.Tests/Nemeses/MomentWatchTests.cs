@@ -1,7 +1,9 @@
+using KafkaChaos.Checking;
 using KafkaChaos.Clusters;
 using KafkaChaos.Histories;
 using KafkaChaos.Model;
 using KafkaChaos.Nemeses;
+using KafkaChaos.Observing;
 using NUnit.Framework;
 
 namespace KafkaChaos.Tests.Nemeses;
@@ -65,6 +67,25 @@ internal sealed class MomentWatchTests : IAsyncDisposable
         var step = At(new Condition.LoggedLine("My id = 3", Until: null) { Of = Target.Node(First) }, Short);
 
         await Assert.ThrowsAsync<WaitException>(() => RunAsync(Now(Fault.Pause, First), step));
+    }
+
+    [TestCase(First, "binding to port", ExpectedResult = Verdict.Passed)]
+    [TestCase(First, "bindng to port", ExpectedResult = Verdict.Inconclusive)]
+    [TestCase(Broker, "binding to port", ExpectedResult = Verdict.Inconclusive)]
+    public async Task<Verdict> Until_NotLoggedBeforeTheFault_IsAHitOnlyIfThatSoftwareEverLogsIt(string logger, string until)
+    {
+        SayAtFirstRequest(Begins);
+        Step[] steps = [Now(Fault.Pause, First), At(new Condition.LoggedLine("My id = 3", until), Long)];
+        var scenario = new Scenario("until", "Does it hit?", PaperCluster.Topology, null, steps, new Expectations());
+        await RunAsync(steps);
+        var logs = Directory.CreateTempSubdirectory("kafkachaos-logs-");
+        await File.WriteAllTextAsync(NodeLogs.PathOf(logs.FullName, logger), "2027-01-04T22:30:00.020Z INFO binding to port 2181\n");
+
+        await new NodeLogs(_ => throw new NotSupportedException(), scenario.Topology, _cluster.Recorder)
+            .RecordSignsAsync(logs.FullName, CancellationToken.None);
+
+        logs.Delete(recursive: true);
+        return Moments.Check(new Trial(scenario, _cluster.Recorder.Snapshot(), scenario.Expect)).Single().Verdict;
     }
 
     [TestCase(2, ExpectedResult = true)]

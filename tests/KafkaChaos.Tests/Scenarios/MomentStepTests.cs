@@ -32,8 +32,25 @@ internal sealed class MomentStepTests
     [TestCase("{ moment: diff, to: §2 }", "when.to", "belongs to isr-shrunk")]
     [TestCase("§{ moment: diff, of: { node: kafka-a-1 } }", "when", "only ZooKeeper servers have the moment diff")]
     [TestCase("§{ moment: log-loading, of: { role: zookeeper-leader } }", "when", "only brokers")]
+    [TestCase("{ log: §\"Shutting down\\nclosed\" }", "when.log", "line break")]
+    [TestCase("{ log: Shutting down, until: §\"all\\nclosed\" }", "when.until", "line break")]
     public void Moment_ThatNoRunCouldSee_IsRefused(string condition, string key, string words) => Sample.HasOneProblem(
         Sample.Steps($"{{ when: {condition}, within: 5s, kill: {{ zone: a }} }}"), $"steps[0].{key}", words);
+
+    [TestCase("kill: { zone: a }", "{ moment: election, of: { same-as: outage } }", ExpectedResult = false)]
+    [TestCase("kill: { role: zookeeper-leader }", "{ moment: election, of: { same-as: outage } }", ExpectedResult = false)]
+    [TestCase("pause: { zone: a }", "{ log: Notification, of: { zone: a } }", ExpectedResult = false)]
+    [TestCase("kill: { role: voters }", "election", ExpectedResult = false)]
+    [TestCase("kill: { zone: a }", "election", ExpectedResult = true)]
+    [TestCase("kill: { role: zookeeper-leader }", "{ moment: election, of: { role: zookeeper-leader } }", ExpectedResult = true)]
+    [TestCase("stop: { zone: a }", "{ log: Shutting down, of: { same-as: outage } }", ExpectedResult = true)]
+    public bool Moment_AfterAFault_IsValidOnlyIfANodeCanStillLogIt(string fault, string condition)
+    {
+        var read = Sample.Read(AfterOutage(fault, condition));
+
+        Assert.That(read.Problems.Where(problem => problem.Severity == Severity.Error), Has.All.Property("Message").Contains("can't come"));
+        return read.Scenario is not null;
+    }
 
     [TestCase("{ when: election, §of: { zone: b }, within: 5s, kill: { zone: a } }", "of", "when")]
     [TestCase("{ after: 1s, restart: { zone: a }, §wait: nothing }", "wait", "restart")]
@@ -114,6 +131,9 @@ internal sealed class MomentStepTests
 
     private static string Rounds(int count, string key, params string[] steps) => $"{key}\n" + Sample.Steps(
         $"{{ repeat: {count}, parts: [first, second], among: {{ role: voters }}, steps: [{string.Join(", ", steps)}] }}");
+
+    private static string AfterOutage(string fault, string condition) => Sample.Steps(
+        $"{{ after: 1s, as: outage, {fault} }}", $"{{ when: {condition}, within: 5s, kill: {{ node: kafka-b-1 }} }}");
 
     private static string NodeOf(Step step) => ((Target.Nodes)step.Target).Names.Single();
 

@@ -11,8 +11,8 @@ namespace KafkaChaos.Histories;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class HistoryFormat
 {
-    /// <summary>What this version writes. A file without a number is of the first format.</summary>
-    public const int Version = 24;
+    /// <summary>What this version writes.</summary>
+    public const int Version = 25;
 
     private static readonly FrozenDictionary<Type, string> Names = typeof(HistoryEvent).GetCustomAttributes<JsonDerivedTypeAttribute>()
         .ToFrozenDictionary(type => type.DerivedType, type => (string)type.TypeDiscriminator!);

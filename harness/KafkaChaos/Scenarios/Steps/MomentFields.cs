@@ -36,6 +36,14 @@ internal static class MomentFields
             section.Error(Of, $"belongs to {Named.Name} or {Log.Name}; leave it out");
         }
 
+        foreach (var (key, part) in new[] { (Log, text), (Until, until) })
+        {
+            if (part?.Value.Contains('\n', StringComparison.Ordinal) == true && !section.Reading.IsStored)
+            {
+                section.Error(key, "has a line break, but a log is searched line by line; give a part of one line");
+            }
+        }
+
         if (section.Has(Of) && nodes is null)
         {
             return null;
@@ -66,6 +74,13 @@ internal static class MomentFields
         {
             var lacking = reach is null ? "the topology has none" : $"{Of.Name} names none";
             return $"only {moment.Owners} have the moment {moment.Name}, and {lacking}";
+        }
+
+        var names = owners.Select(node => node.Name).ToHashSet();
+        if (!reading.IsStored && reading.Steps.Order.AreSilent(names, reach))
+        {
+            return $"the moment {moment.Name} can't come: every node that could have it is down or paused since an "
+                + "earlier step; let the step before bring one back, with wait: nothing";
         }
 
         var tooOld =

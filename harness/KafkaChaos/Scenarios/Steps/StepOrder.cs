@@ -19,6 +19,7 @@ internal sealed class StepOrder
     // The undos that are not due anymore, because another fault has replaced theirs.
     private readonly Dictionary<(string Subject, Fault Undo), FaultKind> replaced = [];
     private bool doubtful;
+    private Fault? latest;
 
     /// <summary>One node, all that an earlier step chose, or one of several nodes that the run will choose.</summary>
     private sealed record Subject(IReadOnlyList<string> Names, NodeState Surely, NodeState Maybe)
@@ -49,6 +50,7 @@ internal sealed class StepOrder
             (surely[$"{choice}"], maybe[$"{choice}"]) = Joined(choice.Among);
         }
 
+        latest = fault;
         var kind = FaultKind.Of(fault);
         var objection = doubtful ? null : Objection(kind, options, reach) ?? PairObjection(kind, options, reach, places!);
         foreach (var node in reach.Nodes)
@@ -62,6 +64,22 @@ internal sealed class StepOrder
         }
 
         return objection;
+    }
+
+    /// <summary>Whether none of some nodes can log a line since the latest step was requested.</summary>
+    /// <param name="nodes">Those that matter.</param>
+    /// <param name="reach">The target that chooses among them; null for all.</param>
+    internal bool AreSilent(IReadOnlySet<string> nodes, PossibleNodes? reach)
+    {
+        // A node that is stopped logs its whole shutdown.
+        if (doubtful || latest == Fault.Stop)
+        {
+            return false;
+        }
+
+        var chosen = reach?.Choices.Where(choice => choice.Among.Overlaps(nodes)).Select(choice => $"{choice}").ToList();
+        IEnumerable<string> subjects = chosen is [_, ..] ? chosen : nodes;
+        return subjects.All(subject => (surely[subject] & (Down | NodeState.Paused)) != 0);
     }
 
     /// <summary>Those voters of an old quorum that a fault for their place doesn't go to.</summary>

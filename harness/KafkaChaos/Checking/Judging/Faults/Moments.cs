@@ -28,7 +28,7 @@ internal sealed record MomentsFact(IReadOnlyList<StepAtMoment> Steps) : Fact(Mom
 /// <summary>
 /// Each fault that aims at a <see href="scenarios.md#moments">moment</see> took effect before that moment was over. Of
 /// the rounds of a scenario with <c>tests: release</c>, one that hit all of its moments is enough. A miss proves nothing,
-/// so it is inconclusive.
+/// so it is inconclusive. So is a moment whose <c>until</c> is in no log of the run.
 /// </summary>
 /// <group>The test itself</group>
 /// <pass>A fault inside its moment.</pass>
@@ -44,7 +44,7 @@ internal static class Moments
         [
             .. from step in trial.Scenario.Steps.Index()
                where step.Item.Moment is not null
-               select new StepAtMoment(step.Index, step.Item, awaited.Find(moment => moment.Step == step.Index)),
+               select new StepAtMoment(step.Index, step.Item, awaited.FindLast(moment => moment.Step == step.Index)),
         ]);
         var isProved = fact.Singles.All(step => step.HasHit) && (fact.HitRounds > 0 || !fact.Rounds.Any());
         return fact.Steps.Count == 0 ? [] : [fact with { Verdict = isProved ? Verdict.Passed : Verdict.Inconclusive }];

@@ -48,6 +48,7 @@ internal static class MomentsWords
             Told(missed),
             "A moment counts only if it begins after the step before. Let that step cause it, and if it is an undo, "
                 + "give it wait: nothing."),
+        { Awaited.UnseenEnd: not null } => new(Told(missed), "Copy the text of until from a node's log in the run folder."),
         _ => new(Told(missed), "Stretch the moment with slow or stall-disk, and give an undo before it wait: nothing."),
     };
 
@@ -64,6 +65,7 @@ internal static class MomentsWords
         {
             { Began: null } => $"{name} waited {Seconds(step.Step.When!.Within)} in vain for {moment} to begin.",
             { Inside: true } hit => $"{name} hit {Milliseconds((hit.Effect - hit.Began)!.Value)} into {moment} on {hit.Node}.",
+            { UnseenEnd: { } text } => $"{name} may have come after {moment}: no log shows its end, \"{text}\".",
             var late => $"{name} hit {Milliseconds((late.Effect - late.Ended)!.Value)} after {moment} on {late.Node}, "
                 + $"which lasted {Milliseconds((late.Ended - late.Began)!.Value)}.",
         };
