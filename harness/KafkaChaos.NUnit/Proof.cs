@@ -99,6 +99,20 @@ internal sealed record Proof(bool Holds, string Seen)
 
     public Proof Negate() => this with { Holds = !Holds };
 
+    /// <summary>Good news about records needs all of them, also the test's own.</summary>
+    public Proof RequireAllTracked(Judgement run)
+    {
+        if (Holds && run.Trial is { } trial && Unwritten.HitWithUntrackedRecords(trial) is [_, ..] topics)
+        {
+            throw new InvalidOperationException(
+                $"A fault hit {Planning.Names.Some([.. topics.Select(topic => $"\"{topic}\"")])}, and your records there "
+                + "were not checked. Send them through Cluster.Track(producer). To claim only KafkaChaos's load and "
+                + $"tracked records, append .{nameof(Proves.IgnoringUntracked)} to the constraint.");
+        }
+
+        return this;
+    }
+
     // An outage that a scenario makes on purpose is no damage to a layout, but this claim is that there was none.
     private static string? OtherOutage(Judgement run)
     {

@@ -37,22 +37,29 @@ public sealed class Proves : Constraint
     public static Proves ProducersContinued => new("producers went on", run => Proof.OfProducers(run, limit: null));
 
     /// <summary>Every acknowledged record of KafkaChaos's own load, and of tracked producers, was read back.</summary>
-    /// <remarks>Your own records count only if you send them through <see cref="TestCluster.Track"/>.</remarks>
-    public static Proves NoRecordLost => new("no acknowledged record was lost", Proof.OfRecords);
+    /// <remarks>It is not proved if a fault hit a topic to which you wrote without <see cref="TestCluster.Track"/>.</remarks>
+    public static Proves NoRecordLost => new("no acknowledged record was lost", Proof.OfRecords) { NeedsAllTracked = true };
 
     /// <summary>Every acknowledged record of each tracked producer is in its partition once, in the order of the sends.</summary>
     /// <remarks>See <see cref="TestCluster.Track"/>.</remarks>
     public static Proves TrackedRecordsInOrder => new("tracked records are there once and in order", Proof.OfTrackedOrder);
 
     /// <summary>Every check passed, and there was no outage or loss, not even a predicted one.</summary>
-    public static Proves NoDamage => new("a pass without damage", Proof.OfNoDamage);
+    /// <remarks>It is not proved if a fault hit a topic to which you wrote without <see cref="TestCluster.Track"/>.</remarks>
+    public static Proves NoDamage => new("a pass without damage", Proof.OfNoDamage) { NeedsAllTracked = true };
 
     /// <inheritdoc/>
     public override string Description { get; }
 
     /// <summary>The same, but a run that proves it neither way makes the test Inconclusive.</summary>
     /// <remarks><c>dotnet test</c> then still ends with 0. A failed run stays red, and so does measured damage.</remarks>
-    public Proves OrInconclusive => new(Description, _prove, mayBeInconclusive: true);
+    public Proves OrInconclusive => new(Description, _prove, mayBeInconclusive: true) { NeedsAllTracked = NeedsAllTracked };
+
+    /// <summary>The same, but only for KafkaChaos's own load and for tracked producers.</summary>
+    /// <remarks>Use it if your test checks its records itself, or can't track their producer.</remarks>
+    public Proves IgnoringUntracked => new(Description, _prove, _mayBeInconclusive);
+
+    private bool NeedsAllTracked { get; init; }
 
     /// <summary>No producer of the load waited for an undo, or for longer than a limit of your own.</summary>
     public static Proves ProducersContinuedWithin(TimeSpan limit) =>
@@ -66,7 +73,7 @@ public sealed class Proves : Constraint
         TestReports.Attach(run);
         try
         {
-            var proof = _prove(run);
+            var proof = NeedsAllTracked ? _prove(run).RequireAllTracked(run) : _prove(run);
             return new ProofResult(this, new(run, proof), proof.Holds);
         }
         catch (InvalidOperationException unproved)

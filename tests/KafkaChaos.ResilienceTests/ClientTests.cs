@@ -30,7 +30,7 @@ internal sealed class ClientTests() : ClusterFixture(new TestLayoutBuilder(TestL
     [Test, Category(Tier.Nightly), RetryIfOverloaded]
     public async Task Transaction_ItsCoordinatorIsKilled_StillCommits()
     {
-        using var producer = Build(new() { BootstrapServers = Cluster.Bootstrap, TransactionalId = "checkout" });
+        using var producer = Cluster.Track(Build(new() { BootstrapServers = Cluster.Bootstrap, TransactionalId = "checkout" }));
         producer.InitTransactions(Timeout);
         producer.BeginTransaction();
         await producer.ProduceAsync("orders", Order);

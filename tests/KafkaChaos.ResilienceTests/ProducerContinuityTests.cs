@@ -21,7 +21,7 @@ internal sealed class ProducerContinuityTests() : ClusterFixture(TestLayout.Name
         Assert.That(run, Proves.QuorumLeaderElected);
         Assert.That(run, Proves.PartitionLeadersElected);
         Assert.That(run, Proves.ProducersContinuedWithin(TimeSpan.FromSeconds(30)));
-        Assert.That(run, Proves.NoRecordLost);
+        Assert.That(run, Proves.NoRecordLost.IgnoringUntracked);
     }
 
     [Test, Category(Tier.Nightly), RetryIfOverloaded]

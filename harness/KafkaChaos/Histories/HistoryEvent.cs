@@ -112,6 +112,7 @@ namespace KafkaChaos.Histories;
 [JsonDerivedType(typeof(TwinsMissing), "twins-missing")]
 [JsonDerivedType(typeof(ConnectionCut), "connection-cut")]
 [JsonDerivedType(typeof(TrackedRecordsRead), "tracked-read")]
+[JsonDerivedType(typeof(UntrackedWrites), "untracked-writes")]
 [JsonDerivedType(typeof(ReplicaComparisonBegan), "replica-comparison")]
 [JsonDerivedType(typeof(ReplicaLog), "replica-log")]
 [JsonDerivedType(typeof(ReplicaLogsMissing), "replica-logs-missing")]

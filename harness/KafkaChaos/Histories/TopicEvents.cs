@@ -86,3 +86,11 @@ internal sealed record NameSample(int Count, IReadOnlyList<string> Names)
 /// </summary>
 /// <param name="Topics">The names of these topics.</param>
 internal sealed record TwinsMissing(IReadOnlyList<string> Topics) : HistoryEvent;
+
+/// <summary>
+/// During the current test of a <c>TestCluster</c>, a topic got records that no
+/// <see href="library.md#check-your-own-records">tracked producer</see> sent. It is recorded at each reset, and at the end.
+/// </summary>
+/// <param name="Topic">Its name.</param>
+/// <param name="Brokers">The ids of the brokers with replicas of the written partitions.</param>
+internal sealed record UntrackedWrites(string Topic, IReadOnlyList<int> Brokers) : HistoryEvent;

@@ -44,12 +44,12 @@ internal sealed class SettlingTests
     {
         var answer = new KafkaWriter().Int32(0).Count(1).Int16(0).Text("/data").Count(1).Text("orders").Count(2)
             .Int32(3).Int64(512).Int64(0).Int8(0).Untagged()
-            .Int32(7).Int64(512).Int64(0).Int8(0).Untagged()
+            .Int32(7).Int64(64).Int64(0).Int8(0).Untagged()
             .Untagged().Untagged().Untagged();
 
         var logs = BrokerLogs.Parse(new(answer.Written.ToArray(), "answer"));
 
-        Assert.That(logs, Is.EquivalentTo(((string, int)[])[("orders", 3), ("orders", 7)]));
+        Assert.That(logs, Is.EquivalentTo(new Dictionary<(string, int), long> { [("orders", 3)] = 512, [("orders", 7)] = 64 }));
     }
 
     // The latencies are milliseconds, of records that are acknowledged half a second apart.

@@ -251,6 +251,32 @@ internal sealed class ProofGuardTests
         Assert.That(Of(Proves.NoDamage, LeaderReplaced().Result().WithoutTrial()), Is.EqualTo(Yes));
 
     [Test]
+    public void Records_FaultHitATopicWithUntrackedWrites_AreNotProvedUnlessIgnored()
+    {
+        var story = LeaderReplaced();
+        story.Add(new UntrackedWrites("payments", [1, 2, 3]) { At = S(49) });
+        var run = story.Result();
+        Proves[] claims = [Proves.NoRecordLost, Proves.NoDamage];
+
+        Assert.That(claims.Select(claim => Of(claim, run)), Is.All.EqualTo(NotProved));
+        Assert.That(claims.Select(claim => Of(claim.IgnoringUntracked, run)), Is.All.EqualTo(Yes));
+        Assert.That(() => Proves.NoRecordLost.OrInconclusive.ApplyTo(run), Throws.TypeOf<InconclusiveException>());
+        Assert.That(
+            () => Proves.NoRecordLost.ApplyTo(run),
+            Throws.Exception.With.Message.Contains("\"payments\"").And.Message.Contains("Track").And.Message.Contains("IgnoringUntracked"));
+    }
+
+    [TestCase("kafka-b-1", ExpectedResult = true)]
+    [TestCase("kafka-c-1", ExpectedResult = false)]
+    [TestCase("zookeeper-c-1", ExpectedResult = true)]
+    public bool UntrackedWrites_OnTwoBrokers_AreHitOnlyThroughThoseOrAVoter(string killed)
+    {
+        var story = new StepStory().Take(20, Fault.Kill, killed).Add(new UntrackedWrites("payments", [1, 2]) { At = S(49) });
+
+        return Unwritten.HitWithUntrackedRecords(story.Trial).Contains("payments");
+    }
+
+    [Test]
     public void NoRecordLost_TopicWithoutATwinStopped_CanOnlyBeRefuted([Values] bool losesRecord)
     {
         var story = losesRecord ? LeaderReplaced().Lose(1) : LeaderReplaced();

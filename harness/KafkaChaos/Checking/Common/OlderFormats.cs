@@ -39,7 +39,7 @@ namespace KafkaChaos.Checking;
 /// <c>connections-in</c>.</item>
 /// <item>23: <c>moment-awaited</c>, <c>round-undone</c>, the field <c>asked</c> of <c>start-deferred</c>,
 /// <c>limited</c> for a <c>heal</c>, and <c>acknowledged</c> and <c>czxid</c> for a znode that differs.</item>
-/// <item>25: the field <c>unseenEnd</c>.</item>
+/// <item>25: <c>untracked-writes</c>, and the field <c>unseenEnd</c>.</item>
 /// </list>
 /// Checks allow for that. The checks of a team's own topics apply from format 6 on, and <c>capacity</c> from 10. Before
 /// 7, <c>false-health</c> and <c>stale-leader</c> apply only with a limit. Before 11, a pass needs no proof that

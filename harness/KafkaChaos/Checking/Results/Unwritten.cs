@@ -29,6 +29,17 @@ internal static class Unwritten
             : null;
     }
 
+    /// <returns>The topics that a fault hit, and in which a test has records that nobody looked for.</returns>
+    public static IReadOnlyList<string> HitWithUntrackedRecords(Trial trial)
+    {
+        var hit = Exposure.Of(trial).Faults.SelectMany(fault => fault.Nodes).ToHashSet();
+        return [.. trial.History.Of<UntrackedWrites>().Where(WasHit).Select(writes => writes.Topic).Distinct()];
+
+        // The quorum chooses the leaders, so a fault of a voter reaches every topic.
+        bool WasHit(UntrackedWrites writes) => trial.Scenario.Topology.Nodes
+            .Any(node => hit.Contains(node.Name) && (!node.IsBroker || node.IsController || writes.Brokers.Contains(node.Id)));
+    }
+
     /// <returns>What the twins leave open.</returns>
     public static IEnumerable<string> BesideTwins(Trial trial)
     {

@@ -29,6 +29,10 @@ internal sealed class ClusterSession : ILiveCluster, IAsyncDisposable
     // This is not disposed, because a request may still come, and it holds only memory.
     private readonly CancellationTokenSource _ending = new();
     private RecoveryWait _recovery;
+    private WrittenLogs _written;
+
+    // Only a TestCluster makes claims about a test's records, so the steps of up wait for no poll.
+    private bool _hasStepsOfTest;
 
     private ClusterSession(
         OrderedSteps steps, RunStage stage, Scenario scenario, StepLog log, Func<Step, string?> obstacleOf, Task<RunResult> run)
@@ -42,6 +46,7 @@ internal sealed class ClusterSession : ILiveCluster, IAsyncDisposable
         _excerpts = new(scenario);
         _twinless = scenario.Load is { } load ? new(load, stage, _topics) : null;
         _tracked = new(stage.Observers);
+        _written = new(stage.Observers, stage.Nemesis.States);
     }
 
     /// <summary>How long <c>up</c> may last, because its history is in memory.</summary>
@@ -89,7 +94,10 @@ internal sealed class ClusterSession : ILiveCluster, IAsyncDisposable
         var run = Task.Run(() => Run.ExecuteAsync(plan, options, view, abort), CancellationToken.None);
         if (await Task.WhenAny(steps.Stage, run) == steps.Stage)
         {
-            return new(steps, await steps.Stage, plan.Scenario, new StepLog(draft), obstacleOf, run) { LayoutName = layoutName };
+            var stage = await steps.Stage;
+            var session = new ClusterSession(steps, stage, plan.Scenario, new(draft), obstacleOf, run) { LayoutName = layoutName };
+            await session.OrderAsync(session.WatchWritesAsync);
+            return session;
         }
 
         var result = await run;
@@ -114,6 +122,7 @@ internal sealed class ClusterSession : ILiveCluster, IAsyncDisposable
     public Task<StepAnswer> BeginTestAsync() => OrderAsync(async token =>
     {
         _tracked.Forget();
+        await WatchWritesAsync(token);
         await (_twinless?.BeginTestAsync(token) ?? Task.CompletedTask);
         return new(StepOutcome.Done);
     });
@@ -134,6 +143,8 @@ internal sealed class ClusterSession : ILiveCluster, IAsyncDisposable
         var (step, twinless) = (await _leaders.NameAsync(request, token), isOfTest ? _twinless : null);
         await (twinless?.SurveyAsync(isHealthy: _log.Open.Count == 0, token) ?? Task.CompletedTask);
         var before = isOfTest ? await SnapshotAsync() : null;
+        _hasStepsOfTest |= isOfTest;
+        await PollWritesAsync(token);
         var answer = await _requests.TakeAsync(step, token);
         if (answer.Outcome == StepOutcome.Done)
         {
@@ -151,7 +162,11 @@ internal sealed class ClusterSession : ILiveCluster, IAsyncDisposable
         var mustWait = !isAtOnce && _log.Open.Any(open => open.Index == step);
         return mustWait && await AwaitFailoverAsync() is { Outcome: not StepOutcome.Done } failure
             ? failure
-            : await OrderAsync(token => _requests.UndoAsync(step, token));
+            : await OrderAsync(async token =>
+            {
+                await PollWritesAsync(token);
+                return await _requests.UndoAsync(step, token);
+            });
     }
 
     /// <inheritdoc cref="FailoverWait.WaitAsync"/>
@@ -197,6 +212,7 @@ internal sealed class ClusterSession : ILiveCluster, IAsyncDisposable
     /// <summary>Resets the cluster, and answers with the part of the run since this was last called.</summary>
     public Task<StepAnswer> CutExcerptAsync() => ResetAndThenAsync(async (reset, token) =>
     {
+        await RecordUntrackedAsync(token);
         var signs = await _stage.Logs!.PeekAsync(_stage.Folder.Logs, token);
         var read = await ReadBack.TakeAsync(_scenario, _stage.Observers, token);
         return reset with { Excerpt = _excerpts.Cut(read, signs, _log.ScenarioText, _steps.Reservation) };
@@ -208,7 +224,11 @@ internal sealed class ClusterSession : ILiveCluster, IAsyncDisposable
         _ending.Cancel();
 
         // Without steps for that, a replay would undo the last faults at once.
-        _ = _steps.OrderAsync((_, token) => _requests.UndoAllAsync(token));
+        _ = _steps.OrderAsync(async (_, token) =>
+        {
+            await RecordUntrackedAsync(token);
+            return await _requests.UndoAllAsync(token);
+        });
         _steps.End();
     }
 
@@ -294,8 +314,21 @@ internal sealed class ClusterSession : ILiveCluster, IAsyncDisposable
             }
         });
 
+    private async Task<StepAnswer> WatchWritesAsync(CancellationToken token)
+    {
+        _written = new(_stage.Observers, _stage.Nemesis.States);
+        await _written.BeginAsync(token);
+        return new(StepOutcome.Done);
+    }
+
+    private Task PollWritesAsync(CancellationToken token) => _hasStepsOfTest ? _written.PollBeforeStepAsync(token) : Task.CompletedTask;
+
+    private Task RecordUntrackedAsync(CancellationToken token) =>
+        _hasStepsOfTest ? _written.RecordUntrackedAsync(_tracked.LastUntracked, token) : Task.CompletedTask;
+
     private async Task<StepAnswer> ResetNowAsync(CancellationToken token)
     {
+        await PollWritesAsync(token);
         var undone = await _requests.UndoAllAsync(token);
         return undone.Outcome == StepOutcome.Done && await RecoverAsync(token) is { } error
             ? undone with { Outcome = StepOutcome.Failed, Error = error }

@@ -21,6 +21,9 @@ internal sealed class TrackedLog(TrackedPartition added, IReadOnlyDictionary<lon
     /// <summary>The offsets of those that were found, by id.</summary>
     public IReadOnlyDictionary<long, long> Found => _found;
 
+    /// <summary>The offset of the last record of a producer that isn't tracked; -1 if there is none.</summary>
+    public long LastUntracked { get; private set; } = -1;
+
     /// <summary>Whether a missing record may still appear. With acks=1, a leader acknowledges before consumers can read.</summary>
     public bool MayGrow => _missing.Values.Any(offset => offset < 0 || offset >= EndOffset);
 
@@ -32,6 +35,7 @@ internal sealed class TrackedLog(TrackedPartition added, IReadOnlyDictionary<lon
         _nextOffset = offset + 1;
         if (id is not { } own)
         {
+            LastUntracked = offset;
             return;
         }
 

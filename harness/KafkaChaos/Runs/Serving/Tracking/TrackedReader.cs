@@ -17,10 +17,18 @@ internal sealed class TrackedReader(RunObservers observers)
     // In a cluster that has recovered, followers fetch within half a second. Only a loss waits out this time.
     private static readonly TimeSpan ReplicationTimeout = TimeSpan.FromSeconds(5);
 
+    private readonly Dictionary<TopicPartition, long> _lastUntracked = [];
     private Dictionary<TopicPartition, IReadOnlyDictionary<long, long>> _found = [];
 
+    /// <summary>For each partition with tracked records, its <see cref="TrackedLog.LastUntracked"/>.</summary>
+    public IReadOnlyDictionary<TopicPartition, long> LastUntracked => _lastUntracked;
+
     /// <summary>No later read looks for the records so far, because they are an earlier test's.</summary>
-    public void Forget() => _found = [];
+    public void Forget()
+    {
+        _found = [];
+        _lastUntracked.Clear();
+    }
 
     /// <summary>Looks for new records, and again for those of earlier reads, because a later fault can take them, too.</summary>
     /// <param name="added">Were acknowledged since the previous call.</param>
@@ -45,8 +53,9 @@ internal sealed class TrackedReader(RunObservers observers)
             }
         }
 
-        foreach (var log in logs.Values)
+        foreach (var (partition, log) in logs)
         {
+            _lastUntracked[partition] = Math.Max(log.LastUntracked, _lastUntracked.GetValueOrDefault(partition, -1));
             observers.Recorder.Record(log.ToEvent(observers.Recorder.Now));
         }
 
