@@ -56,15 +56,14 @@ public sealed partial class KubernetesTests : ClusterTest
         foreach (var (cluster, seen) in cases)
         {
             var (code, output) = await RestartAsync(cluster, times: 1);
-            TestContext.Out.WriteLine(output);
             Assert.That(await PodsAsync(), Is.EqualTo(before), output);
             Assert.That(code, Is.AnyOf(2, 3), output);
-            Assert.That(string.Join(' ', output.Split([' ', '\n'], StringSplitOptions.RemoveEmptyEntries)), Does.Contain("is not proved").And.Contain(seen));
+            var unwrapped = string.Join(' ', output.Split([' ', '\n'], StringSplitOptions.RemoveEmptyEntries));
+            Assert.That(unwrapped, Does.Contain("is not proved").And.Contain(seen));
         }
 
         // The second restart hits a pod that has replaced the first one.
         var (_, restarted) = await RestartAsync(OfZooKeeper("zookeeper-5"), times: 2);
-        TestContext.Out.WriteLine(restarted);
         var history = (await RecordedRun.ReadAsync(Directory.GetDirectories(Runs).Max()!, CancellationToken.None)).History;
         Assert.That(history.Of<FaultApplied>().Count(applied => applied.Fault == Fault.Kill), Is.EqualTo(2), restarted);
         Assert.That((await PodsAsync()).Except(before), Has.Exactly(1).Items.And.All.StartsWith("zookeeper-5="));

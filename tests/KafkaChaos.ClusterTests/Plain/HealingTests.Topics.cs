@@ -21,7 +21,7 @@ public sealed partial class HealingTests
 
         var file = Scenario(Cluster.Section);
         using var tool = ToolProcess.Start("watch", file, "--runs", Runs);
-        await UntilAsync("the watch to write", () => Topics().Count() > ofTeam.Length, () => tool.Output);
+        await UntilAsync("the watch to create its topic", () => Topics().Count() > ofTeam.Length, () => tool.Output);
         var ofWatch = Topics().Except(ofTeam).Single();
         await Wait.UntilAsync(
             "its first record",

@@ -62,17 +62,19 @@ internal sealed class Experiment : IDisposable
         try
         {
             var topology = final.Required.Topology;
-            var breaking = new Breaking(control, [.. cluster.Nodes.Select(node => Controlled(node, topology.NodeNamed(node.Name).Kind, topology.NodeNamed(node.Name).Id))], cluster.AtOnce)
-            {
-                ClusterId = told.Id,
-            };
+            var controlled = from node in cluster.Nodes
+                             let known = topology.NodeNamed(node.Name)
+                             select Controlled(node, known.Kind, known.Id);
+            var breaking = new Breaking(control, [.. controlled], cluster.AtOnce) { ClusterId = told.Id };
             var plan = DamagePlan.Of(final.Required, breaking.Rules);
             if (plan.Objections.Count > 0)
             {
                 throw new ScenarioException([.. plan.Objections.Select(why => new Problem(path, 0, 0, RootReader.StepsKey, why, null, []))]);
             }
 
-            var endpoints = topology.Nodes.ToDictionary(node => node.Name, node => node.IsBroker ? Watch.EndpointOf(told, node.Id) : cluster.ZooKeeperOf(cluster.Nodes.Single(one => one.Name == node.Name))!);
+            var endpoints = topology.Nodes.ToDictionary(node => node.Name, node => node.IsBroker
+                ? Watch.EndpointOf(told, node.Id)
+                : cluster.ZooKeeperOf(cluster.Nodes.Single(one => one.Name == node.Name))!);
             foreach (var server in breaking.Nodes.Where(node => node.Kind == NodeKind.ZooKeeper))
             {
                 // A list of addresses leads to the right ensemble even if one of them belongs to another.

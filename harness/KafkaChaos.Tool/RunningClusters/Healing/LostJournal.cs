@@ -71,8 +71,8 @@ internal sealed class LostJournal(SourceFile file, Action<string> say)
             $"no metadata, or a topic {RunningPlatform.TopicPrefix}* that can't be read",
             "a cluster that answers",
             "check cluster.bootstrap, cluster.client and the user's ACLs");
-        var owner = topics.Owner;
-        using var journal = UndoJournal.InMemory(header with { Run = owner?.Run ?? "", Topics = topics.Proved, Claims = owner is not null });
+        var found = header with { Run = topics.Owner?.Run ?? "", Topics = topics.Proved, Claims = topics.Owner is not null };
+        using var journal = UndoJournal.InMemory(found);
         return await _healing.HealAsync(journal, token);
     }
 

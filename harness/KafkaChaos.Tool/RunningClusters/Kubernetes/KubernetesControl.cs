@@ -144,7 +144,8 @@ internal sealed class KubernetesControl(KubernetesApi api, ChaosMesh? mesh, Chao
     private static string Kubectl(string? context, string space) =>
         context is null ? $"kubectl -n {space}" : $"kubectl --context {UserCommand.Quoted(context)} -n {space}";
 
-    private string HealCommand(ControlledNode node) => $"{Kubectl(api)} delete {ChaosMesh.Networks} {ChaosMesh.NameOf(node.Host)} --ignore-not-found --wait=false";
+    private string HealCommand(ControlledNode node) =>
+        $"{Kubectl(api)} delete {ChaosMesh.Networks} {ChaosMesh.NameOf(node.Host)} --ignore-not-found --wait=false";
 
     private static string FreezerCommand(KubernetesApi api, ControlledNode node) => $"{Kubectl(api)} delete pod {PodFreezer.NameOf(node.Host)} --ignore-not-found --wait=false";
 

@@ -12,7 +12,8 @@ namespace KafkaChaos.Tool;
 internal static class KubernetesFailure
 {
     public static bool Is(Exception problem) =>
-        problem is HttpOperationException or HttpRequestException or WebSocketException or OperationCanceledException { InnerException: TimeoutException };
+        problem is HttpOperationException or HttpRequestException or WebSocketException
+            or OperationCanceledException { InnerException: TimeoutException };
 
     /// <param name="problem">As the client reports it.</param>
     /// <param name="right">That the request needs, such as <c>delete pods</c>.</param>
@@ -40,7 +41,12 @@ internal static class KubernetesFailure
     /// <param name="seen">What Kubernetes says.</param>
     /// <param name="cause">Null where nothing was tried.</param>
     public static EnvironmentException Forbidden(IReadOnlyList<string> rights, string place, string seen, Exception? cause = null) => new(
-        $"The login may not {string.Join(", ", rights)}.", $"namespace {place}", seen, "a role with that right", $"give it one; docs/cluster-files.md shows which, and kubectl auth can-i {AsArguments(rights[0])} -n {place} checks it", cause);
+        $"The login may not {string.Join(", ", rights)}.",
+        $"namespace {place}",
+        seen,
+        "a role with that right",
+        $"give it one; docs/cluster-files.md shows which, and kubectl auth can-i {AsArguments(rights[0])} -n {place} checks it",
+        cause);
 
     /// <summary>The error for an object of the team's that has the name which a fault needs.</summary>
     public static EnvironmentException NameTaken(string resource, string name, string place) => new(

@@ -37,7 +37,10 @@ internal sealed class PodFreezer(KubernetesApi api, Func<ControlledNode, string>
         {
             if (await api.PodAsync(NameOf(node.Host), token) is { } existing)
             {
-                throw !IsOurs(existing) ? KubernetesFailure.NameTaken("pod", existing.Name(), api.Namespace) : Unfit(node, $"an earlier run left pod {NameOf(node.Host)} behind", "a pod to which nothing is done", $"heal it with this command: {healCommand(node)}");
+                var seen = $"an earlier run left pod {existing.Name()} behind";
+                throw !IsOurs(existing)
+                    ? KubernetesFailure.NameTaken("pod", existing.Name(), api.Namespace)
+                    : Unfit(node, seen, "a pod to which nothing is done", $"heal it with this command: {healCommand(node)}");
             }
 
             await CreateAsync(await PodAsync(node, token), isTrial: true);
@@ -141,7 +144,8 @@ internal sealed class PodFreezer(KubernetesApi api, Func<ControlledNode, string>
     {
         try
         {
-            await Wait.UntilAsync(condition, Patience, async token => await missing(await FreezerAsync(node, token)) is { } seen ? new(false, seen) : new(true, ""), CancellationToken.None);
+            await Wait.UntilAsync(condition, Patience, async token =>
+                await missing(await FreezerAsync(node, token)) is { } seen ? new(false, seen) : new(true, ""), CancellationToken.None);
         }
         catch (WaitException late)
         {

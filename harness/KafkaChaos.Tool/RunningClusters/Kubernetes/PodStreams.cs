@@ -30,7 +30,8 @@ internal sealed class PodStreams(KubernetesApi api)
         {
             string[] command = ["sh", "-c", script];
             using var socket = await api.Client.WebSocketNamespacedPodExecAsync(
-                pod.Name(), api.Namespace, command, container, stderr: false, stdin: false, stdout: true, tty: false, Protocol, null, limit);
+                pod.Name(), api.Namespace, command, container,
+                stderr: false, stdin: false, stdout: true, tty: false, Protocol, null, limit);
             return await ReadAsync(socket, StandardOutput, limit);
         }, token);
 

@@ -56,7 +56,8 @@ public sealed class KubernetesControlTests : KubernetesFixture
         Assert.That(server.ImageOf("kafka-0"), Is.EqualTo("kafka"));
         Assert.That((await control.StateAsync(Node, CancellationToken.None))!.Running, Is.True);
         Assert.That(server.Changes, Is.EqualTo((string[])
-            ["delete kafka-0 after 1 s", "create kafkachaos-kafka-0", "delete kafkachaos-kafka-0", "delete kafka-0 after 1 s"]), "a pod that is well is left alone");
+            ["delete kafka-0 after 1 s", "create kafkachaos-kafka-0", "delete kafkachaos-kafka-0", "delete kafka-0 after 1 s"]),
+            "a pod that is well is left alone");
     }
 
     [Test]

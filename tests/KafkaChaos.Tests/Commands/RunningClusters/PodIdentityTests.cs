@@ -20,23 +20,24 @@ public sealed class PodIdentityTests
 
     private static readonly Fault[] Faults = [Fault.Kill, Fault.Stop, Fault.Pause, Fault.Isolate];
 
-    private PlayedKubernetes _server = null!;
-    private KubernetesControl _control = null!;
+    private PlayedKubernetes Server { get; set; } = null!;
+
+    private KubernetesControl Control { get; set; } = null!;
 
     [SetUp]
     public async Task FindPod()
     {
-        _server = new() { HasMesh = true };
-        _server.Run("kafka-0");
-        _control = Connect();
-        await _control.FindAsync([Node], CancellationToken.None);
+        Server = new() { HasMesh = true };
+        Server.Run("kafka-0");
+        Control = Connect();
+        await Control.FindAsync([Node], CancellationToken.None);
     }
 
     [TearDown]
     public void Disconnect()
     {
-        _control.Dispose();
-        _server.Dispose();
+        Control.Dispose();
+        Server.Dispose();
     }
 
     [TestCase("", "no process in it")]
@@ -47,7 +48,7 @@ public sealed class PodIdentityTests
     [TestCase("cluster.id=staging node.id=0 partition=kafkachaos-0123abcd-0", "another cluster with the same id")]
     public void Pod_IsSomethingElse_GetsNoFault(string inside, string seen)
     {
-        _server.Inside = _ => inside.Replace(' ', '\n');
+        Server.Inside = _ => inside.Replace(' ', '\n');
 
         Assert.That(() => IdentifyAsync(Cluster), Throws.TypeOf<EnvironmentException>().With.Message.Contains(seen));
         AssertNoFaultIsPossible();
@@ -65,25 +66,25 @@ public sealed class PodIdentityTests
     public async Task Pod_WasReplaced_GetsNoFaultUntilItIsIdentifiedAgain()
     {
         await IdentifyAsync(Cluster);
-        _server.Run("kafka-0");
-        _server.Inside = _ => "";
+        Server.Run("kafka-0");
+        Server.Inside = _ => "";
 
         Assert.That(() => IdentifyAsync(Cluster), Throws.TypeOf<EnvironmentException>());
         AssertNoFaultIsPossible();
 
-        _server.Inside = _ => "cluster.id=staging\nbroker.id=0\npartition=kafkachaos-0badcafe-2\n";
+        Server.Inside = _ => "cluster.id=staging\nbroker.id=0\npartition=kafkachaos-0badcafe-2\n";
         await IdentifyAsync(Cluster);
         await DoAsync(Fault.Kill);
-        Assert.That(_server.Changes, Does.Contain("delete kafka-0 after 1 s"));
+        Assert.That(Server.Changes, Does.Contain("delete kafka-0 after 1 s"));
     }
 
     [Test]
     public void Login_MayNotExec_IsToldTheRight()
     {
-        _server.Denied.Add("get pods/exec");
+        Server.Denied.Add("get pods/exec");
 
         Assert.That(
-            () => _control.FindAsync([Node], CancellationToken.None),
+            () => Control.FindAsync([Node], CancellationToken.None),
             Throws.TypeOf<EnvironmentException>().With.Message.Contains("kubectl auth can-i get pods --subresource=exec -n kafka"));
     }
 
@@ -94,17 +95,17 @@ public sealed class PodIdentityTests
         listener.Start();
         var (received, ofTwin) = (100, 100);
         var server = Node with { Kind = NodeKind.ZooKeeper, Endpoint = listener.LocalEndpoint.ToString() };
-        _server.SpecOf("kafka-0")!["containers"]![0]!["ports"] = JsonNode.Parse("""[{"containerPort":3888},{"containerPort":2181}]""");
+        Server.SpecOf("kafka-0")!["containers"]![0]!["ports"] = JsonNode.Parse("""[{"containerPort":3888},{"containerPort":2181}]""");
 
         // The twin's first count fits between those of the other server.
-        _server.Inside = _ => Srvr(isSame ? Interlocked.Increment(ref received) : ofTwin += 3);
+        Server.Inside = _ => Srvr(isSame ? Interlocked.Increment(ref received) : ofTwin += 3);
         _ = AnswerAsync(listener, () => Srvr(Interlocked.Add(ref received, 2)));
 
-        var identifying = _control.IdentifyAsync([server], Cluster, CancellationToken.None);
+        var identifying = Control.IdentifyAsync([server], Cluster, CancellationToken.None);
         await identifying.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
 
         Assert.That(identifying.Exception?.Message, isSame ? Is.Null : Does.Contain("doesn't count the requests"));
-        Assert.That(_server.Forwarded, Is.EqualTo("2181"));
+        Assert.That(Server.Forwarded, Is.EqualTo("2181"));
     }
 
     [Test]
@@ -115,20 +116,20 @@ public sealed class PodIdentityTests
         pod.Status.ContainerStatuses.Add(new() { Name = "sidecar" });
 
         Assert.That(() => new PodFreezer(api, _ => "").FreezeAsync(Node, pod), Throws.Exception.With.Message.Contains("has no id"));
-        Assert.That(_server.Changes, Is.Empty);
+        Assert.That(Server.Changes, Is.Empty);
     }
 
     [Test]
     public async Task Heal_TheTeamsObjectsHaveOurNames_DeletesNothing()
     {
-        _server.Run(Ours);
-        _server.AddFault("podchaos", FaultOf("pod-failure", "5m"));
-        _server.AddFault("networkchaos", FaultOf("delay", "24h"));
+        Server.Run(Ours);
+        Server.AddFault("podchaos", FaultOf("pod-failure", "5m"));
+        Server.AddFault("networkchaos", FaultOf("delay", "24h"));
 
         await HealAsync(Fault.Heal, Fault.Resume, Fault.Start);
 
-        Assert.That(_server.Changes, Is.Empty);
-        Assert.That(() => _control.FindAsync([Node], CancellationToken.None), Throws.Exception.With.Message.Contains("needs the name"));
+        Assert.That(Server.Changes, Is.Empty);
+        Assert.That(() => Control.FindAsync([Node], CancellationToken.None), Throws.Exception.With.Message.Contains("needs the name"));
     }
 
     [TestCase(Fault.Kill, Fault.Start)]
@@ -141,18 +142,40 @@ public sealed class PodIdentityTests
 
         await HealAsync(undo);
 
-        Assert.That(_server.Changes, Has.One.StartsWith($"delete {Ours}"));
+        Assert.That(Server.Changes, Has.One.StartsWith($"delete {Ours}"));
+    }
+
+    [Test]
+    public async Task Heal_FreezerOfAnEarlierRelease_IsDeleted()
+    {
+        const string Script = """
+            processes() { for file in $(grep -lE "$0" /proc/[0-9]*/cgroup 2>/dev/null); do file=${file%/cgroup}; \
+            echo "${file#/proc/}"; done; }
+            trap 'kill -CONT $(processes)' EXIT
+            trap exit TERM
+            kill -STOP $(processes) && echo >/tmp/frozen || exit
+            sleep 86400 &
+            wait
+            """;
+        Server.Run(Ours);
+        var container = Server.SpecOf(Ours)!["containers"]![0]!;
+        container["name"] = "freezer";
+        container["command"] = new JsonArray("sh", "-c", Script.Replace("\\\n", "", StringComparison.Ordinal), "uid-1");
+
+        await HealAsync(Fault.Resume);
+
+        Assert.That(Server.Changes, Is.EqualTo((string[])[$"delete {Ours} after 60 s"]));
     }
 
     [Test]
     public async Task Heal_TheFaultHasExpired_LeavesThePodThatRunsAgain()
     {
-        _server.AddFault("podchaos", FaultOf("pod-failure", "24h"));
-        _server.Expire("kafka-0");
+        Server.AddFault("podchaos", FaultOf("pod-failure", "24h"));
+        Server.Expire("kafka-0");
 
         await HealAsync(Fault.Start);
 
-        Assert.That(_server.Changes, Is.EqualTo((string[])[$"delete {Ours}"]));
+        Assert.That(Server.Changes, Is.EqualTo((string[])[$"delete {Ours}"]));
     }
 
     private static string FaultOf(string action, string duration) => $$"""
@@ -179,10 +202,10 @@ public sealed class PodIdentityTests
             Assert.That(() => DoAsync(fault), Throws.TypeOf<EnvironmentException>().With.Message.Contains("is not proved"));
         }
 
-        Assert.That(_server.Changes, Is.Empty);
+        Assert.That(Server.Changes, Is.Empty);
     }
 
-    private KubernetesApi Api() => new(new(PlayedKubernetes.Place, null, null), new() { Host = _server.Address });
+    private KubernetesApi Api() => new(new(PlayedKubernetes.Place, null, null), new() { Host = Server.Address });
 
     private KubernetesControl Connect()
     {
@@ -190,11 +213,11 @@ public sealed class PodIdentityTests
         return new(api, new(api, ChaosMesh.Pods), new(api, ChaosMesh.Networks));
     }
 
-    private Task IdentifyAsync(ClusterIdentity cluster) => _control.IdentifyAsync([Node], cluster, CancellationToken.None);
+    private Task IdentifyAsync(ClusterIdentity cluster) => Control.IdentifyAsync([Node], cluster, CancellationToken.None);
 
     private Task DoAsync(Fault fault) => fault == Fault.Isolate
-        ? _control.Network!.CutAsync(Node, [])
-        : _control.DoAsync(fault, Node, TimeSpan.FromMinutes(1), CancellationToken.None);
+        ? Control.Network!.CutAsync(Node, [])
+        : Control.DoAsync(fault, Node, TimeSpan.FromMinutes(1), CancellationToken.None);
 
     private async Task HealAsync(params Fault[] undos)
     {
