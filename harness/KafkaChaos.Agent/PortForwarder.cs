@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
 
@@ -15,9 +14,6 @@ internal sealed class PortForwarder(TcpListener listener, IReadOnlyList<IPEndPoi
     /// <summary>Before a route, it says that the server gets no connection but those of clients.</summary>
     public const string Plain = "plain:";
 
-    /// <summary>Stands between a route and its <see cref="SaslOffset"/>.</summary>
-    public const string Sasl = "+sasl:";
-
     // Linux's TCP_INFO begins with the state of the connection.
     private const int TcpInfo = 11;
     private const byte Established = 1;
@@ -31,28 +27,23 @@ internal sealed class PortForwarder(TcpListener listener, IReadOnlyList<IPEndPoi
     /// <summary>An idle connection would block a server with one thread, and a database would count it as a failed login.</summary>
     public bool IsPlain { get; init; }
 
-    /// <summary>Null unless the servers are brokers behind a <see cref="SaslSwitch"/>.</summary>
-    public int? SaslOffset { get; init; }
-
     /// <param name="route">Such as <c>127.0.0.1:29092=10.0.0.1:9092,10.0.0.2:9092</c>.</param>
     public static PortForwarder Listen(string route)
     {
         var isPlain = route.StartsWith(Plain, StringComparison.Ordinal);
-        var parts = route[(isPlain ? Plain.Length : 0)..].Split(Sasl);
-        int? offset = parts is [_, var number] ? int.Parse(number, CultureInfo.InvariantCulture) : null;
-        var addresses = parts[0].Split(['=', ','], StringSplitOptions.RemoveEmptyEntries)
+        var addresses = route[(isPlain ? Plain.Length : 0)..].Split(['=', ','], StringSplitOptions.RemoveEmptyEntries)
             .Select(IPEndPoint.Parse)
             .ToList();
         var listener = new TcpListener(addresses[0]);
         listener.Start();
-        return new(listener, addresses[1..]) { IsPlain = isPlain, SaslOffset = offset };
+        return new(listener, addresses[1..]) { IsPlain = isPlain };
     }
 
     /// <summary>Listens while a server does, so that a script which waits for the port sees an outage.</summary>
     public async Task RunAsync(CancellationToken cancellationToken)
     {
         var accepting = AcceptAsync(cancellationToken);
-        // Without servers, it stands for a ZooKeeper that the cluster doesn't need.
+        // Without servers, it stands for a ZooKeeper that the cluster doesn't need, or for a listener that it lacks.
         while (servers.Count > 0 && !IsPlain)
         {
             using var witness = await ServerChoice.ConnectAsync(servers, turn: 0, skipsFrozen: false, ConnectTimeout);
@@ -94,10 +85,7 @@ internal sealed class PortForwarder(TcpListener listener, IReadOnlyList<IPEndPoi
     {
         using var client = accepted;
         var waited = Stopwatch.StartNew();
-        using var first = await ServerChoice.ConnectAsync(servers, turn, skipsFrozen: true, ConnectTimeout);
-        using var server = SaslOffset is { } offset && first is not null
-            ? await SaslSwitch.Of(client.GetStream()).ChooseAsync(first, offset)
-            : first;
+        using var server = await ServerChoice.ConnectAsync(servers, turn, skipsFrozen: true, ConnectTimeout);
 
         // What a killed client wrote while its server was cut off must not arrive after the heal, which would hide its loss.
         if (server is not null && (waited.Elapsed < LateConnection || IsOpen(client)))

@@ -61,7 +61,7 @@ public sealed partial class LocalhostTests : ClusterTest
     [TestCase("three-zones")]
     [TestCase("three-zones-kraft")]
     [OnlyWithAll]
-    public async Task ComposeFile_WithUsersAndAuthorizer_KeepsThemBesidePlaintext(string topology)
+    public async Task ComposeFile_WithUsersAndAuthorizer_KeepsThem(string topology)
     {
         var port = MetricsServer.FreePort();
         using var tool = ToolProcess.Start(
@@ -69,7 +69,7 @@ public sealed partial class LocalhostTests : ClusterTest
             ["up", PlantedService.PathOf("sasl.yml"), "--topology", topology, "--port", $"{port}", "--runs", Runs]);
         await tool.PrintedAsync("KAFKACHAOS_URL=");
 
-        using (var admin = new AdminClientBuilder(new AdminClientConfig { BootstrapServers = $"localhost:{port}" }).Build())
+        using (var admin = new AdminClientBuilder(Login(port, SaslMechanism.Plain, "ann", "anns-secret")).Build())
         {
             var metadata = admin.GetMetadata(TimeSpan.FromSeconds(30));
             Assert.That(metadata.Brokers.Select(broker => broker.BrokerId), Is.EquivalentTo([0, 1, 2]));
@@ -104,17 +104,51 @@ public sealed partial class LocalhostTests : ClusterTest
         Assert.That(await tool.ExitAsync(), Is.Zero, tool.Output);
     }
 
+    [Test]
+    public async Task Ports_ByDefault_AskForALoginWhereTheReplacedBrokerDoes()
+    {
+        var (open, sasl, oauth) = (MetricsServer.FreePort(), MetricsServer.FreePort(), MetricsServer.FreePort());
+        var file = Path.Combine(Runs, "compose.yml");
+        await File.WriteAllTextAsync(file, $$"""
+            services:
+              kafka:
+                image: apache/kafka:3.9.2
+                ports: ["{{open}}:{{open}}", "{{sasl}}:{{sasl}}", "{{oauth}}:{{oauth}}"]
+                environment:
+                  KAFKA_ADVERTISED_LISTENERS: OPEN://localhost:{{open}},SHOP://localhost:{{sasl}},SSO://localhost:{{oauth}}
+                  KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: OPEN:PLAINTEXT,SHOP:SASL_PLAINTEXT,SSO:SASL_PLAINTEXT
+                  KAFKA_SASL_ENABLED_MECHANISMS: PLAIN
+                  KAFKA_LISTENER_NAME_SSO_SASL_ENABLED_MECHANISMS: OAUTHBEARER
+                  KAFKA_LISTENER_NAME_SHOP_PLAIN_SASL_JAAS_CONFIG: >
+                    org.apache.kafka.common.security.plain.PlainLoginModule required user_ann="anns-secret";
+            """);
+        using var tool = ToolProcess.Start(await PlantedService.Variables.Value, "up", file, "--runs", Runs);
+        await tool.PrintedAsync("KAFKACHAOS_URL=");
+
+        Assert.That(await WriteAsync(sasl, SaslMechanism.Plain, "ann", "anns-secret"), Is.EqualTo(ErrorCode.NoError));
+        using (Assert.EnterMultipleScope())
+        {
+            Assert.That(ReplicasOfGreetings(open), Has.Length.EqualTo(3));
+            Assert.Throws<KafkaException>(() => ReplicasOfGreetings(sasl), "no login");
+            Assert.Throws<KafkaException>(() => ReplicasOfGreetings(oauth), "no login, where the cluster can't check one");
+        }
+
+        tool.Signal(Signal.Interrupt);
+        Assert.That(await tool.ExitAsync(), Is.Zero, tool.Output);
+    }
+
+    private static ClientConfig Login(int port, SaslMechanism mechanism, string user, string password) => new()
+    {
+        BootstrapServers = $"127.0.0.1:{port}",
+        SecurityProtocol = SecurityProtocol.SaslPlaintext,
+        SaslMechanism = mechanism,
+        SaslUsername = user,
+        SaslPassword = password,
+    };
+
     private static async Task<ErrorCode> WriteAsync(int port, SaslMechanism mechanism, string user, string password)
     {
-        var config = new ProducerConfig
-        {
-            BootstrapServers = $"127.0.0.1:{port}",
-            SecurityProtocol = SecurityProtocol.SaslPlaintext,
-            SaslMechanism = mechanism,
-            SaslUsername = user,
-            SaslPassword = password,
-            MessageTimeoutMs = 30_000,
-        };
+        var config = new ProducerConfig(Login(port, mechanism, user, password)) { MessageTimeoutMs = 30_000 };
         var outcome = new TaskCompletionSource<ErrorCode>(TaskCreationOptions.RunContinuationsAsynchronously);
         using var producer = new ProducerBuilder<Null, string>(config)
             .SetErrorHandler((_, error) => outcome.TrySetResult(error.Code))

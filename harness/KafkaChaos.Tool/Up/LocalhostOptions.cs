@@ -23,7 +23,7 @@ internal sealed class LocalhostOptions
 
     private readonly Option<bool> _requireLogin = new("--require-login")
     {
-        Description = "Make the ports of the Compose file's SASL listeners refuse clients without a login.",
+        Description = "Don't start unless the Compose file's broker has SASL listeners, and the cluster can offer them all.",
     };
 
     public void AddTo(Verb verb)
@@ -54,12 +54,10 @@ internal sealed class LocalhostOptions
             throw Refusal(missing, "there is no such Compose file; if this is your command, put -- before it");
         }
 
-        var stack = files.Length == 0 ? null : await ComposeStack.ReadAsync(files, allowed, cancellationToken);
-        stack?.RequiresLogin = parsed.GetValue(_requireLogin);
-        return stack;
+        return files.Length == 0 ? null : await ComposeStack.ReadAsync(files, allowed, cancellationToken);
     }
 
-    /// <summary>Refuses to require a login if a port would take everybody all the same.</summary>
+    /// <summary>If the user depends on logins, refuses a cluster that would not check them.</summary>
     /// <exception cref="ScenarioException">There is no listener with SASL, or the cluster can't have one of them.</exception>
     public void CheckLogins(ParseResult parsed, ComposeStack? stack, Topology topology)
     {
@@ -68,13 +66,14 @@ internal sealed class LocalhostOptions
             return;
         }
 
-        if (stack?.Logins is not { Listeners.Count: > 0 } logins)
+        if (stack?.Logins is not { } logins || !logins.Mechanisms.Any())
         {
             throw Refusal(_requireLogin.Name, "needs a Compose file whose broker has a listener with SASL; give one, or leave it out");
         }
 
         var offered = (logins.On(topology)?.Listeners ?? []).Select(listener => listener.Name);
-        if (logins.Listeners.ExceptBy(offered, listener => listener.Name).FirstOrDefault() is { } lacking)
+        var withSasl = logins.Listeners.Where(listener => listener.Mechanisms.Count > 0);
+        if (withSasl.ExceptBy(offered, listener => listener.Name).FirstOrDefault() is { } lacking)
         {
             var mechanisms = string.Join(", ", lacking.Mechanisms);
             throw Refusal(_requireLogin.Name, $"this cluster can't offer {mechanisms} on the listener {lacking.Name}; leave it out");

@@ -1,9 +1,9 @@
 namespace KafkaChaos.Model;
 
-/// <summary>A listener with SASL of the broker that a run replaces.</summary>
+/// <summary>A listener that asks for a login, of the broker that a run replaces.</summary>
 /// <param name="Number">Counts these listeners from 1.</param>
 /// <param name="Name">In capitals.</param>
-/// <param name="Mechanisms">As Kafka names them.</param>
+/// <param name="Mechanisms">As Kafka names them. There are none if the login is a certificate.</param>
 /// <param name="PlainUsers">The passwords for PLAIN, by user.</param>
 internal sealed record LoginListener(
     int Number, string Name, IReadOnlyList<string> Mechanisms, IReadOnlyDictionary<string, string> PlainUsers)

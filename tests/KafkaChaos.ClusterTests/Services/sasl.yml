@@ -27,3 +27,6 @@ services:
         producer = confluent_kafka.Producer({"bootstrap.servers": "queue:19092", **login})
         producer.produce("greetings", b"hello")
         assert producer.flush(60) == 0
+        anonymous = confluent_kafka.Producer({"bootstrap.servers": "queue:19092"})
+        anonymous.produce("greetings", b"no login")
+        assert anonymous.flush(5) == 1

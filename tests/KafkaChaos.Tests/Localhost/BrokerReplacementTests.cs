@@ -92,6 +92,36 @@ internal sealed class BrokerReplacementTests
         Assert.That($"{listener?.Name}: {string.Join(' ', listener?.PlainUsers.Keys ?? [])}", Is.EqualTo(expected));
     }
 
+    [TestCase("SASL_PLAINTEXT", "KAFKA_SASL_ENABLED_MECHANISMS=PLAIN", "127.0.0.1:10092")]
+    [TestCase("SASL_SSL", "KAFKA_SASL_ENABLED_MECHANISMS=PLAIN", "127.0.0.1:10092")]
+    [TestCase("SASL_PLAINTEXT", "KAFKA_SASL_ENABLED_MECHANISMS=OAUTHBEARER", "")]
+    [TestCase("SSL", "KAFKA_SSL_CLIENT_AUTH=required", "")]
+    [TestCase("SSL", "KAFKA_SSL_CLIENT_AUTH=requested", "127.0.0.1:9092")]
+    [TestCase("PLAINTEXT", "KAFKA_SASL_ENABLED_MECHANISMS=PLAIN", "127.0.0.1:9092")]
+    public void Port_OfAListenerThatAsksForALogin_NeverLeadsToPlaintext(string protocol, string variable, string expected)
+    {
+        var stack = Broker($"KAFKA_LISTENERS={protocol}://:7001 {variable}");
+        var (topology, notes, _) = Replace(stack);
+        var launched = topology with { ClientLogins = stack.Logins!.On(topology) };
+
+        var route = KafkaRoute.To(logins => stack.Ports.LoginAtInner(7001, logins), stack.Logins, launched);
+
+        Assert.That(string.Join(' ', route.From([new(System.Net.IPAddress.Loopback, 9092)])), Is.EqualTo(expected));
+        Assert.That(notes.Contains($"refuse every client: {protocol}.", StringComparison.Ordinal), Is.EqualTo(expected == ""));
+    }
+
+    [Test]
+    public void ChosenPort_OfABrokerThatPublishesOnlyPlaintext_AsksForNoLogin()
+    {
+        var stack = ComposeStackTests.Read("""
+            "k": { "image": "apache/kafka:3.9.2", "ports": [{ "target": 9092, "published": "9092" }],
+                   "environment": { "KAFKA_LISTENERS": "PLAINTEXT://:9092,SASL_PLAINTEXT://:9093" } }
+            """);
+        ReplacedBroker.Read(stack);
+
+        Assert.That(stack.Ports.LoginAtPublished(5555, stack.Logins), Is.Null);
+    }
+
     [TestCase("KAFKA_LOG_RETENTION_MS=1000", "log.retention.ms")]
     [TestCase("KAFKA_LOG_CLEANUP_POLICY=compact", "log.cleanup.policy")]
     [TestCase("KAFKA_METRIC_REPORTERS=com.shop.Reporter", "metric.reporters")]

@@ -24,8 +24,8 @@ internal sealed class TopicJobTests
     [SupportedOSPlatform("linux")]
     [TestCase("tool --create --topic in && tool --create --topic 'a b'", 0, "did --create --topic a b")]
     [TestCase(
-        "tool --zookeeper zk:2181 --create --if-not-exists --topic a", 0, "did --bootstrap-server 127.0.0.1:9092 --create --topic a")]
-    [TestCase("tool --list --zookeeper=zk:2181", 0, "did --list --bootstrap-server 127.0.0.1:9092")]
+        "tool --zookeeper zk:2181 --create --if-not-exists --topic a", 0, "did --bootstrap-server 127.0.0.1:61092 --create --topic a")]
+    [TestCase("tool --list --zookeeper=zk:2181", 0, "did --list --bootstrap-server 127.0.0.1:61092")]
     [TestCase("tool --create --topic bad && echo next", 3, "refused")]
     public async Task Job_UnderTheShim_FailsOnlyForARealError(string script, int code, string lastLine)
     {

@@ -10,7 +10,7 @@ namespace KafkaChaos.Extensions.Localhost;
 /// <remarks>
 /// Where clients reach the nodes' own addresses, only their first connection is passed on. On a
 /// <see cref="LinkedMachine"/>, each broker also gets a port, and a listener that advertises it. So it does for a
-/// service on the host, whose connections must be found and broken off.
+/// service's commands on the host, whose connections must be found and broken off, and which so learn no node's address.
 /// </remarks>
 internal sealed class LocalhostCluster : IDisposable
 {
@@ -136,18 +136,16 @@ internal sealed class LocalhostCluster : IDisposable
     /// <param name="addressOf">Of each service that publishes a port.</param>
     public void Open(ICluster cluster, Func<ComposeEntry, string> addressOf)
     {
-        var logins = cluster.Topology.ClientLogins;
         foreach (var port in _bootstrap)
         {
-            var route = new KafkaRoute(Stack?.Ports.LoginAtPublished(port.Number, logins), Stack?.RequiresLogin == true);
-            port.SaslOffset = route.SwitchOffset;
-            port.LeadTo(cluster.AllBrokers.Select(ListenerOf).Select(route.From));
+            var route = KafkaRoute.To(logins => Stack?.Ports.LoginAtPublished(port.Number, logins), Stack?.Logins, cluster.Topology);
+            port.LeadTo(route.From(cluster.AllBrokers.Select(ListenerOf)));
         }
 
         _zooKeeper.ForEach(port => port.LeadTo(cluster.Ensemble.Select(node => IPEndPoint.Parse(node.Endpoint))));
         foreach (var (key, broker, listener) in ListenersOf(cluster.Topology).Where(_ => _brokers.Count > 0))
         {
-            _brokers[key].LeadTo([new KafkaRoute(listener, RequiresLogin: true).From(ListenerOf(cluster.Named(broker)))]);
+            _brokers[key].LeadTo(new KafkaRoute(listener).From([ListenerOf(cluster.Named(broker))]));
         }
 
         foreach (var (server, port) in _servers)
@@ -230,7 +228,7 @@ internal sealed class LocalhostCluster : IDisposable
             _servers[server.Name] = await TakeAsync(0, server.Name, cancellationToken);
         }
 
-        var relaysBrokers = _user is not null || Stack is ServiceProject { Service.IsOnHost: true };
+        var relaysBrokers = _user is not null || Stack is ServiceProject;
         foreach (var (key, _, _) in ListenersOf(topology).Where(_ => relaysBrokers))
         {
             _brokers[key] = await TakeAsync(0, key, cancellationToken);

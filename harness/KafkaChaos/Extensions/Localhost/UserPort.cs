@@ -29,9 +29,6 @@ internal sealed class UserPort : IDisposable
 
     public bool HadClient => Clients != 0;
 
-    /// <summary>Null unless its servers are brokers behind a <see cref="SaslSwitch"/>.</summary>
-    public int? SaslOffset { get; set; }
-
     /// <summary>Silences its connections while it is on. Ports may share one.</summary>
     public RelayCut Cut { get; set; } = new();
 
@@ -93,10 +90,7 @@ internal sealed class UserPort : IDisposable
         {
             // Behind a real cut, the client could not have connected. So what it sends must never arrive.
             var servers = Cut.HoldsNewSocket() ? [] : await _servers.Task;
-            using var first = await ServerChoice.ConnectAsync(servers, turn, skipsFrozen: true, ConnectTimeout);
-            using var server = SaslOffset is { } offset && first is not null
-                ? await new SaslSwitch(client.ReadAsync, client.WriteAsync).ChooseAsync(first, offset)
-                : first;
+            using var server = await ServerChoice.ConnectAsync(servers, turn, skipsFrozen: true, ConnectTimeout);
             if (server is null)
             {
                 await Cut.Healed;

@@ -74,6 +74,10 @@ internal sealed class BrokerListeners(OriginalSettings settings)
     public bool LogsInByCertificate(string listener) => ProtocolOf(listener) == "SSL"
         && (settings.Find(PrefixOf(listener) + ClientAuth) ?? settings.Find(ClientAuth)) is { Value: not "none" };
 
+    /// <summary>Whether it refuses clients without one. With <c>requested</c>, it doesn't.</summary>
+    public bool RequiresCertificate(string listener) => ProtocolOf(listener) == "SSL"
+        && (settings.Find(PrefixOf(listener) + ClientAuth) ?? settings.Find(ClientAuth))?.Value?.ToLowerInvariant() is "required";
+
     /// <summary>What stands before the first colon, which Kafka reads in any case.</summary>
     public static string NameOf(string entry) => entry.Split(':')[0].Trim().ToUpperInvariant();
 

@@ -13,6 +13,7 @@ internal sealed class BrokerReplacement
     public const string SuperUsers = "super.users";
 
     private const string Anonymous = "User:ANONYMOUS";
+    private const string Unnamed = "clients of plaintext listeners";
     private const string AutoCreation = "auto.create.topics.enable";
     private const int MaxReplicas = 3;
 
@@ -82,8 +83,6 @@ internal sealed class BrokerReplacement
     private int Brokers => _topology.AtLaunch.Brokers.Count();
 
     private ClientLogins? Logins => _project.Logins?.On(_topology with { Security = null });
-
-    private string Unnamed => _project.RequiresLogin ? "clients of plaintext listeners" : "clients without SASL";
 
     private List<int> Ids
     {
@@ -183,17 +182,19 @@ internal sealed class BrokerReplacement
         var lacking = (_project.Logins?.Mechanisms ?? []).Except(Logins?.Mechanisms ?? []).Select(name => $"SASL {name}");
         var encrypts = new BrokerListeners(_broker.Settings).Encrypts;
         var notes = Line("The file's broker has what this cluster lacks", encrypts ? lacking.Append("TLS") : lacking);
+        var closed = (_project.Logins?.Listeners ?? []).Select(listener => listener.Name)
+            .Except((Logins?.Listeners ?? []).Select(listener => listener.Name));
+        notes = notes.Concat(Line("This cluster can't check the logins of these listeners, so they refuse every client", closed));
         if (Logins is not { } logins)
         {
             return notes;
         }
 
-        var plaintext = _project.RequiresLogin ? "only" : "plaintext and";
         var listeners =
             from listener in logins.Listeners
             let users = Remark.List(logins.UsersOf(listener))
             let known = users.Length > 0 ? $"Users: {users}." : "No user was found in the files."
-            select $"The listener {listener.Name} takes {plaintext} SASL {Remark.List(listener.Mechanisms)}. {known}";
+            select $"The listener {listener.Name} takes only SASL {Remark.List(listener.Mechanisms)}. {known}";
         return listeners.Concat(notes);
     }
 

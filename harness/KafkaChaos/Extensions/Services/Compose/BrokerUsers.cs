@@ -36,7 +36,9 @@ internal sealed class BrokerUsers
             name,
             hasBitnamisDefault ? ClusterSecurity.Mechanisms : [.. listeners.MechanismsOf(name)],
             users.PlainUsersOf(name, isBetweenBrokers: name == BrokerListeners.NameOf(listeners.InterBroker))));
-        return new([.. withSasl], users._scram);
+        var withCertificates = listeners.Names.Where(listeners.RequiresCertificate)
+            .Select((name, index) => new LoginListener(names.Count + index + 1, name, [], new Dictionary<string, string>()));
+        return new([.. withSasl, .. withCertificates], users._scram);
     }
 
     // An image turns the underscores of a variable's name into dots.

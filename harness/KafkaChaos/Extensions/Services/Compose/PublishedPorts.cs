@@ -34,10 +34,13 @@ internal sealed class PublishedPorts(ComposeProject project)
         return names.Count > 0 ? LoginOf([names[0].Name], logins) : LoginAtPublished(port, logins);
     }
 
-    // A port that the files don't have, such as that of --port, stands for the first published listener with SASL.
-    private LoginListener? LoginOf(IEnumerable<string> names, ClientLogins? logins) => names.FirstOrDefault() is { } name
-        ? logins?.Listeners.FirstOrDefault(listener => listener.Name == name)
-        : logins?.Listeners.MaxBy(listener => OfKafka.Any(port => NamesBehind(port).FirstOrDefault() == listener.Name));
+    // A port that the files don't have, such as that of --port, stands for all published ones, and so asks if any does.
+    private LoginListener? LoginOf(IEnumerable<string> names, ClientLogins? logins)
+    {
+        var published = OfKafka.SelectMany(port => NamesBehind(port).Take(1)).ToList();
+        var meant = names.FirstOrDefault() is { } name ? [name] : published;
+        return logins?.Listeners.FirstOrDefault(listener => meant.Count == 0 || meant.Contains(listener.Name));
+    }
 
     // An address on localhost has the published number, and any other has the container's.
     private IEnumerable<string> NamesBehind(PublishedPort port) =>

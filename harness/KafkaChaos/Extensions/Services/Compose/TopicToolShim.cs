@@ -7,8 +7,11 @@ namespace KafkaChaos.Extensions.Services;
 /// </remarks>
 internal static class TopicToolShim
 {
+    /// <summary>Leads to the brokers without a login, which a job that asks ZooKeeper doesn't have.</summary>
+    public const int Port = 61092;
+
     // The cluster may have no ZooKeeper. Up to Kafka 2.5, --if-not-exists works only with one, and up to 2.1 nothing else does.
-    private const string Script = """
+    private static readonly string Script = $$$"""
         kafkachaos_topics() {
           local word words=() changed=() isAddress= output code
           while IFS= read -rd '' word; do words+=("$word"); done </proc/$$/cmdline
@@ -17,7 +20,7 @@ internal static class TopicToolShim
           for word in "${words[@]}"; do
             case $isAddress$word in
               --zookeeper) isAddress=yes: ;;
-              yes:* | --zookeeper=*) isAddress=; changed+=(--bootstrap-server 127.0.0.1:9092) ;;
+              yes:* | --zookeeper=*) isAddress=; changed+=(--bootstrap-server 127.0.0.1:{{{Port}}}) ;;
               --if-not-exists) ;;
               *) changed+=("$word") ;;
             esac

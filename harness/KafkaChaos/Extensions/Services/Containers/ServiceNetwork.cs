@@ -58,19 +58,23 @@ internal sealed class ServiceNetwork(DockerEngine engine, ComposeProject project
 
     private List<string> RoutesOf(string owner, ICluster cluster) =>
     [
-        .. _expected.KafkaPorts.Select(port => RouteToKafka(owner, port, cluster)),
+        .. _expected.KafkaPorts.Select(port => RouteToKafka(port, cluster)),
+        .. JobRoutes(owner, cluster),
         .. _expected.ZooKeeperPorts.Select(port => Route(port, cluster.Ensemble.Select(server => server.Endpoint))),
         .. PublishedRoutes(owner),
     ];
 
-    private string RouteToKafka(string owner, int port, ICluster cluster)
+    private string RouteToKafka(int port, ICluster cluster)
     {
-        // A job that asks ZooKeeper has no login, and TopicToolShim sends it to a broker.
-        var requiresLogin = project.RequiresLogin && project.TopicJobs.All(job => job.Name != owner);
-        var route = new KafkaRoute(project.Ports.LoginAtInner(port, cluster.Topology.ClientLogins), requiresLogin);
-        var brokers = cluster.AllBrokers.Select(broker => $"{route.From(IPEndPoint.Parse(broker.Endpoint))}");
-        return Route(port, brokers) + (route.SwitchOffset is { } offset ? $"{PortForwarder.Sasl}{offset}" : "");
+        var route = KafkaRoute.To(logins => project.Ports.LoginAtInner(port, logins), project.Logins, cluster.Topology);
+        var brokers = route.From(cluster.AllBrokers.Select(broker => IPEndPoint.Parse(broker.Endpoint)));
+        return Route(port, brokers.Select(broker => $"{broker}"));
     }
+
+    private IEnumerable<string> JobRoutes(string owner, ICluster cluster) =>
+        project.TopicJobs.Any(job => (job.NetworkOwner ?? job.Name) == owner)
+            ? [Route(TopicToolShim.Port, cluster.AllBrokers.Select(broker => broker.Endpoint))]
+            : [];
 
     // An image that stands in for a program on the developer's machine finds the other services as that program would.
     private IEnumerable<string> PublishedRoutes(string owner) =>
