@@ -8,6 +8,11 @@ if (args is [CommandGuard.Argument, var pipe, var lastOrder, _, ..])
     return await CommandGuard.RunAsync(pipe, Enum.Parse<GuardOrder>(lastOrder), args[3..]);
 }
 
+if (args is [FenceKeeper.Argument, var run, var subnet, var image])
+{
+    return await FenceKeeper.RunAsync(new(run, subnet, image));
+}
+
 if (args is [OwnSession.Argument, _, ..])
 {
     return await OwnSession.RunAsync(args[1..]);

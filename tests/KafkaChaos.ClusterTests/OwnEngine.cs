@@ -2,7 +2,6 @@ using System.Diagnostics;
 using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
-using System.Runtime.InteropServices;
 using KafkaChaos.Clusters;
 using NUnit.Framework;
 
@@ -95,18 +94,7 @@ internal sealed class OwnEngine : IAsyncDisposable
     public async Task<TcpListener> ListenAsync()
     {
         await ConfigureAsync("link set lo up");
-
-        // Only the thread changes its namespace, and it ends here. A socket stays where it was made.
-        return await Task.Factory.StartNew(Listen, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
-
-        TcpListener Listen()
-        {
-            using var network = File.OpenHandle($"/proc/{Holder}/ns/net");
-            Assert.That(SetNamespace((int)network.DangerousGetHandle(), 0), Is.Zero);
-            var listener = new TcpListener(IPAddress.Loopback, 0);
-            listener.Start();
-            return listener;
-        }
+        return await Namespaces.ListenAsync(Holder, new(IPAddress.Loopback, 0));
     }
 
     /// <summary>Lays a cable between the networks of two.</summary>
@@ -192,9 +180,6 @@ internal sealed class OwnEngine : IAsyncDisposable
         var (code, output) = await Command.TryAsync("", "/", "env", [.. within, "ip", .. arguments]);
         Assert.That(code, Is.Zero, output);
     }
-
-    [DllImport("libc", EntryPoint = "setns")]
-    private static extern int SetNamespace(int file, int kind);
 
     private Process Launch()
     {

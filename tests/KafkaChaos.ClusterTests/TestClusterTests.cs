@@ -222,6 +222,9 @@ public sealed class TestClusterTests : ClusterTest
         using var holder = await HeldCluster.StartAsync(Scenario(ThreeMembers), Runs);
         ToolProcess.Send(holder.Id, signal);
         await holder.WaitForExitAsync();
-        await NothingIsLeftAsync(ScenarioTests.RunOf(RunFolder));
+
+        // The fence can only go after the process.
+        var left = await new Cleaner(Engine).LeftoversAsync(ScenarioTests.RunOf(RunFolder), CancellationToken.None);
+        Assert.That(left, Has.All.StartsWith("container kafkachaos-fence-"));
     }
 }

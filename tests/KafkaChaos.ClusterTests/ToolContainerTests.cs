@@ -255,7 +255,9 @@ public sealed class ToolContainerTests : ClusterTest
 
         Assert.That(output, Does.Match(@"Passed:\s+10, Skipped:\s+0"));
         Assert.That(Directory.GetFiles(Runs, "verdict.json", SearchOption.AllDirectories), Has.Some.Contains("/kafkachaos-tool-"));
-        Assert.That(await LeftOnAsync(engine), Is.Empty);
+
+        // The fences of its clusters end after the tests' process.
+        await EmptiedAsync(engine);
 
         using var holder = await HeldCluster.StartAsync(Scenario(TestClusterTests.ThreeMembers), Results, variables);
         holder.Kill(entireProcessTree: true);

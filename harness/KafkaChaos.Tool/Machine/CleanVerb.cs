@@ -37,9 +37,10 @@ internal static class CleanVerb
         }
 
         var others = await cleaner.FindAsync(token);
-        Console.Out.WriteLine(others.Count == 0
-            ? "nothing of any run is on this machine"
-            : string.Join('\n', others.Select(other => $"run {other.Run} {StateOf(other)}: {other.Items.Count} things")));
+        var fences = (await FenceTrace.FindAsync(engine, run: null, token)).Where(fence => others.All(other => other.Run != fence.Run));
+        var lines = others.Select(other => $"run {other.Run} {StateOf(other)}: {other.Items.Count} things")
+            .Concat(fences.Select(fence => $"run {fence.Run} has ended; a container closes its addresses until {fence.Holder} ends"));
+        Console.Out.WriteLine(string.Join('\n', lines.DefaultIfEmpty("nothing of any run is on this machine")));
         return ExitCode.Passed;
     }
 

@@ -37,6 +37,9 @@ internal static class Home
     /// <summary>This program again, as the guard of a user's command on this machine.</summary>
     public static IReadOnlyList<string> CommandGuard => Again(Clusters.CommandGuard.Argument);
 
+    /// <summary>This program again, to keep a cluster's addresses closed after its end.</summary>
+    public static IReadOnlyList<string> FenceKeeper => Again(Tool.FenceKeeper.Argument);
+
     /// <summary>This program again, to start a command in a session of its own.</summary>
     public static IReadOnlyList<string> SessionStarter => Again(OwnSession.Argument);
 

@@ -91,7 +91,7 @@ internal sealed class UpVerb : Verb
     /// <summary>Does on the user's machine what the same command asks for from Docker's.</summary>
     internal async Task<object> AnswerAsync(ParseResult parsed, LinkRequest request, CancellationToken stop) => request switch
     {
-        LinkRequest.RunCommand run => await RunTestsHereAsync(DashedWords.Read(parsed, _words).Command, run, stop),
+        LinkRequest.RunCommand run => await RunTestsHereAsync(DashedWords.Read(parsed, _words).Command, run, fence: null, stop),
         LinkRequest.OpenPage page => await OpenHereAsync(page.Url, stop),
         _ => throw new NotSupportedException($"up has no answer to {request.GetType().Name}"),
     };
@@ -121,7 +121,10 @@ internal sealed class UpVerb : Verb
 
         using var localhost = await LocalhostCluster.TakeAsync(topology, _stack, port, LinkedMachine.Current, token);
         var options = Home.Options(parsed.GetValue(_runs)!, keep: false, agent: true);
-        options = options with { Extensions = options.Extensions with { Localhost = localhost } };
+
+        // On a linked machine, the user's clients get only addresses of localhost.
+        var fencing = LinkedMachine.Current is null ? new FenceExtension() : null;
+        options = options with { Extensions = options.Extensions with { Localhost = localhost, Fence = fencing } };
         await Platforms.RequireAsync(options, token);
 
         // The command writes to the same terminal, which a panel would paint over.
@@ -138,13 +141,14 @@ internal sealed class UpVerb : Verb
             Say(view, _stack is null ? [] : LocalhostOptions.Describe(_stack, topology, differences));
             await using var session =
                 await ClusterSession.StartAsync(draft, SessionFaults.Common, layout, options, view, signals.Abort);
+            await using var fence = fencing is null ? null : await UpFence.RaiseAsync(fencing.GetPlan(), view.Say);
             using var server = ControlServer.Start(session);
             var url = server.UrlAt(await localhost.ShareAsync(server.Port, signals.Abort));
             await localhost.OpenAsync(session.Stage.Folder.Logs, signals.Abort);
             Say(view, localhost.Notes);
             await (parsed.GetValue(_open) ? OpenAsync(url, signals.Abort) : Task.CompletedTask);
             var addresses = new LinkRequest.RunCommand(localhost.Bootstrap, url, localhost.ZooKeeperConnect);
-            commandCode = await ServeAsync(session, command, isAttached, addresses, signals, view);
+            commandCode = await ServeAsync(session, command, isAttached, addresses, fence, signals, view);
 
             wasAborted = session.Completion.IsCompleted;
             session.End();
@@ -188,15 +192,16 @@ internal sealed class UpVerb : Verb
     /// <summary>Leaves the cluster to the user until the command ends, or a signal comes, or the run is over.</summary>
     /// <returns>The command's exit code; 0 if there is none.</returns>
     private static async Task<int> ServeAsync(
-        ClusterSession session, string[] command, bool isAttached, LinkRequest.RunCommand addresses, UpSignals signals,
-        PlainProgress view)
+        ClusterSession session, string[] command, bool isAttached, LinkRequest.RunCommand addresses, UpFence? fence,
+        UpSignals signals, PlainProgress view)
     {
         signals.NoteReady();
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(signals.Abort);
         var limit = Task.Delay(ClusterSession.TimeLimit, stop.Token);
-        var running = command.Length > 0 || isAttached ? RunTestsAsync(command, addresses, stop.Token) : null;
+        var running = command.Length > 0 || isAttached ? RunTestsAsync(command, addresses, fence, stop.Token) : null;
         if (running is null)
         {
+            fence?.KeepForWhoeverConnects();
             Console.Out.Write(string.Concat(Variables(addresses).Select(variable => $"{variable.Key}={variable.Value}\n")));
             view.Say("the cluster is ready; press Ctrl-C to end it and get the verdict");
         }
@@ -213,14 +218,27 @@ internal sealed class UpVerb : Verb
         return command.Length == 0 ? 0 : await running!;
     }
 
-    private static Task<int> RunTestsHereAsync(string[] command, LinkRequest.RunCommand addresses, CancellationToken stop) =>
-        command.Length > 0 ? UpCommand.RunAsync(command, Variables(addresses), stop) : UpCaller.ServeAsync(addresses, stop);
+    private static Task<int> RunTestsHereAsync(string[] command, LinkRequest.RunCommand addresses, UpFence? fence, CancellationToken stop)
+    {
+        if (command.Length > 0)
+        {
+            return UpCommand.RunAsync(command, Variables(addresses), guard => fence?.KeepFor(guard), stop);
+        }
 
-    private static async Task<int> RunTestsAsync(string[] command, LinkRequest.RunCommand addresses, CancellationToken stop)
+        if (fence is not null && UpCaller.FindProcess() is { } caller)
+        {
+            fence.KeepFor(caller);
+        }
+
+        return UpCaller.ServeAsync(addresses, stop);
+    }
+
+    private static async Task<int> RunTestsAsync(
+        string[] command, LinkRequest.RunCommand addresses, UpFence? fence, CancellationToken stop)
     {
         if (LinkedMachine.Current is not { } user)
         {
-            return await RunTestsHereAsync(command, addresses, stop);
+            return await RunTestsHereAsync(command, addresses, fence, stop);
         }
 
         try

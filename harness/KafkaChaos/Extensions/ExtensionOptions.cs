@@ -23,6 +23,9 @@ internal sealed record ExtensionOptions
     /// <summary>Null unless a test may ask for them.</summary>
     public SeparateConnections? Connections { get; init; }
 
+    /// <summary>Null unless a team's process gets the nodes' addresses.</summary>
+    public FenceExtension? Fence { get; init; }
+
     /// <summary>Null unless all runs are of one service on one layout.</summary>
     public SharedWarmUp? WarmUp { get; init; }
 
@@ -42,6 +45,11 @@ internal sealed record ExtensionOptions
         if (Connections is not null)
         {
             yield return Connections;
+        }
+
+        if (Fence is not null)
+        {
+            yield return Fence;
         }
 
         if (scenario.Topology is { Rehearsal: { } rehearsal } and ({ Kafka: null } or { Topics.Count: > 0 }))

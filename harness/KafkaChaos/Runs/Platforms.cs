@@ -62,6 +62,10 @@ internal static class Platforms
     /// <summary>The Docker network in which a container reaches the nodes of a run.</summary>
     public static string NetworkOf(string run) => new RunIdentity(run, Owner: "").Name;
 
+    /// <summary>Until this process ends, nothing that is sent to a run's addresses leaves the machine.</summary>
+    /// <exception cref="EnvironmentException">That can't be done here.</exception>
+    public static Task FenceAsync(FencePlan plan, CancellationToken token) => SubnetFence.RaiseAsync(plan, token);
+
     /// <summary>Whether the program of a run still runs on this machine.</summary>
     /// <param name="run">Its id.</param>
     public static bool IsAlive(string run) => RunLock.IsHeld(RunLock.PathOf(run));

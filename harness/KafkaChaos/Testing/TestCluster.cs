@@ -208,6 +208,7 @@ public sealed partial class TestCluster : IAsyncDisposable
         try
         {
             var addresses = await worker.AskAsync<SessionAddresses>(new WorkerOrder.Locate(), token);
+            await Platforms.FenceAsync(addresses.Fence, token);
             var cluster = new TestCluster(layout, faults, worker, addresses);
             await cluster.NoteLeadersAnewAsync(token);
             return cluster;

@@ -50,6 +50,21 @@ public sealed class SubnetChoiceTests
     }
 
     [Test]
+    public void Candidates_BesideFences_HaveTheirSubnetsLastUnlessTheyAreInUse()
+    {
+        string[] mainTable =
+        [
+            "Iface\tDestination", "kc-0000000a-out\t0000010A", "kc-0000000b-out\t0001010A", "kc-0000000b\t0001010A", "vpn0\t0002010A",
+        ];
+        var routes = MachineRoute.MarkFences([Route("10.1.0.0/24"), Route("10.1.1.0/24"), Route("10.1.2.0/23")], mainTable);
+
+        var candidates = SubnetChoice.Of("10.1.0.0/22", routes).Candidates().Select(subnet => $"{subnet}").ToList();
+
+        Assert.That(candidates, Is.EquivalentTo(["10.1.2.0/24", "10.1.3.0/24", "10.1.0.0/24"]));
+        Assert.That(candidates[^1], Is.EqualTo("10.1.0.0/24"));
+    }
+
+    [Test]
     public void Candidates_BelowARouteThatWins_AreOneForEachRangeAndTheRouteIsNamed()
     {
         var choice = SubnetChoice.Of(null, [Route("0.0.0.0/0", "52")]);

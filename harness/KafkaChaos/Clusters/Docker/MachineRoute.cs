@@ -13,6 +13,12 @@ internal sealed record MachineRoute(IPNetwork Destination, string Table)
     // /proc/net/route has only the main table, and VPNs keep their routes in others.
     private const string AllTables = "/proc/net/fib_trie";
 
+    // Unlike that file, this one names the interfaces.
+    private const string MainTable = "/proc/net/route";
+
+    /// <summary>Whether only a <see cref="SubnetFence"/> has it, which yields to any other route.</summary>
+    public bool IsFence { get; init; }
+
     /// <summary>Whether it stands for all the world. Some VPNs split such a route into two halves.</summary>
     public bool IsDefault => Destination.PrefixLength <= 1;
 
@@ -20,7 +26,20 @@ internal sealed record MachineRoute(IPNetwork Destination, string Table)
     public bool MayOverrule => Table != Main;
 
     /// <summary>Needs no rights. The list is empty where the kernel doesn't tell.</summary>
-    public static IReadOnlyList<MachineRoute> ReadAll() => File.Exists(AllTables) ? Parse(File.ReadLines(AllTables)) : [];
+    public static IReadOnlyList<MachineRoute> ReadAll() =>
+        File.Exists(AllTables) ? MarkFences(Parse(File.ReadLines(AllTables)), File.ReadLines(MainTable)) : [];
+
+    /// <param name="routes">Of all tables.</param>
+    /// <param name="mainTable">A heading, and a line for each route that begins with its interface and destination.</param>
+    public static IReadOnlyList<MachineRoute> MarkFences(IEnumerable<MachineRoute> routes, IEnumerable<string> mainTable)
+    {
+        var rows = mainTable.Skip(1).Select(line => line.Split('\t'));
+        var fenced = rows.GroupBy(row => row[1], row => row[0])
+            .Where(interfaces => interfaces.All(SubnetFence.IsInterface))
+            .Select(interfaces => new IPAddress(Convert.ToUInt32(interfaces.Key, fromBase: 16)))
+            .ToHashSet();
+        return [.. routes.Select(route => route with { IsFence = route.Table == Main && fenced.Contains(route.Destination.BaseAddress) })];
+    }
 
     /// <param name="lines">A heading for each table, a leaf for each address, and below that a line for each length.</param>
     public static IReadOnlyList<MachineRoute> Parse(IEnumerable<string> lines)

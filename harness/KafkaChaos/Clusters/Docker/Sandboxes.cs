@@ -23,7 +23,7 @@ internal sealed class Sandboxes(DockerEngine engine, RunIdentity run, RunNetwork
     private const string Link = $$"""
         exec 3</proc/self/ns/net
         exec unshare --net sh -ec '
-          nsenter --net=/proc/self/fd/3 ip link add up master "$1" type veth peer name eth0 netns 1
+          nsenter --net=/proc/self/fd/3 ip link add up name "$3" master "$1" type veth peer name eth0 netns 1
           printf %s "$2" | ip -batch -
           exec setpriv --bounding-set=-all --inh-caps=-all sh -c "echo {{Linked}}; exec sleep infinity" 3<&-' sh "$@"
         """;
@@ -74,7 +74,7 @@ internal sealed class Sandboxes(DockerEngine engine, RunIdentity run, RunNetwork
         if (network.Bridge is { } bridge && image.HasNetworkTools && Refusal is null && EngineFacts.LetsContainersLink([.. engine.Info.SecurityOptions ?? []]))
         {
             var own = common
-                .WithEntrypoint("sh", "-c", Link, "sh", bridge, Interface(address, KernelHasIPv6))
+                .WithEntrypoint("sh", "-c", Link, "sh", bridge, Interface(address, KernelHasIPv6), InterfaceSweep.NameOf(run, address))
                 .WithCreateParameterModifier(parameters => LetLink(parameters, ControlGroup))
                 .Build();
             string? refusal;

@@ -7,7 +7,8 @@ namespace KafkaChaos.Clusters;
 /// <summary>The subnets that one network of a run may get, the best first.</summary>
 /// <remarks>
 /// The best is one that no route claims: it hides none of a company's hosts, and no VPN takes its packets. One below a
-/// wider route is the second choice, because only the kernel knows whether that route wins.
+/// wider route is the second choice, because only the kernel knows whether that route wins. One that is fenced comes
+/// last, because the clients of its earlier cluster would reach the new one.
 /// </remarks>
 /// <param name="ranges">In the order of preference.</param>
 /// <param name="routes">Of this machine.</param>
@@ -59,7 +60,7 @@ internal sealed class SubnetChoice(IReadOnlyList<IPNetwork> ranges, IReadOnlyLis
     {
         var unclaimed = ranges.SelectMany(Split).Where(subnet => !IsClaimed(subnet));
         var belowRoutes = ranges.SelectMany(Split).Where(subnet => IsClaimed(subnet) && FindOccupant(subnet) is null);
-        return unclaimed.Concat(belowRoutes).Where(subnet => !IsExcluded(subnet));
+        return unclaimed.Concat(belowRoutes.OrderBy(IsFenced)).Where(subnet => !IsExcluded(subnet));
     }
 
     /// <summary>The route that may lead a subnet's packets away from its bridge; null if there is none.</summary>
@@ -97,9 +98,11 @@ internal sealed class SubnetChoice(IReadOnlyList<IPNetwork> ranges, IReadOnlyLis
 
     private bool IsClaimed(IPNetwork subnet) => routes.Any(route => !route.IsDefault && route.Overlaps(subnet));
 
+    private bool IsFenced(IPNetwork subnet) => routes.Any(route => route.IsFence && route.Overlaps(subnet));
+
     // An address of this machine, another bridge, or the route to a single host.
     private MachineRoute? FindOccupant(IPNetwork subnet) => routes
-        .Where(route => route.Destination.PrefixLength >= Length && route.Overlaps(subnet))
+        .Where(route => !route.IsFence && route.Destination.PrefixLength >= Length && route.Overlaps(subnet))
         .MinBy(route => route.Destination.PrefixLength);
 
     private bool IsExcluded(IPNetwork subnet) => FindDetour(subnet) is { } route && _detours.Contains((RangeOf(subnet), route));

@@ -71,7 +71,8 @@ internal static class ProcessTable
         }
     }
 
-    private static ListedProcess? ReadFromProc(int id)
+    /// <returns>Null if the process has ended.</returns>
+    public static ListedProcess? ReadFromProc(int id)
     {
         var row = StatRow.Match(TryRead(() => File.ReadAllText($"/proc/{id}/stat")) ?? "");
         if (!row.Success)

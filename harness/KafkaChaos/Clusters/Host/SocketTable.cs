@@ -33,6 +33,21 @@ internal sealed class SocketTable(IReadOnlyList<int> serverPorts, int? listenerP
         return ([.. before.Intersect(Read())], meanwhile);
     }
 
+    /// <summary>The sockets on Linux whose peers are in a subnet, by their names in <see cref="FilesOf"/>.</summary>
+    public static IEnumerable<string> SocketsTo(IPNetwork subnet) =>
+        from line in Tables.Where(File.Exists).SelectMany(File.ReadLines)
+        let row = Row.Match(line)
+        where row.Success
+        let peer = AddressOf(row.Groups["address"].Value)
+        where subnet.Contains(peer.IsIPv4MappedToIPv6 ? peer.MapToIPv4() : peer)
+        select $"socket:[{row.Groups["inode"].Value}]";
+
+    /// <summary>What a process on Linux has open. It is empty for another user's.</summary>
+    public static IEnumerable<string> FilesOf(int process) =>
+        (ProcessTable.TryRead(() => Directory.GetFileSystemEntries($"/proc/{process}/fd")) ?? [])
+        .Select(descriptor => ProcessTable.TryRead(() => new FileInfo(descriptor).LinkTarget))
+        .OfType<string>();
+
     /// <param name="text">Lines that begin with p for a process, c for its program, and n for the ends of a socket.</param>
     internal List<SocketOwner> ParseLsof(string text)
     {
@@ -61,11 +76,6 @@ internal sealed class SocketTable(IReadOnlyList<int> serverPorts, int? listenerP
         new([.. Convert.FromHexString(hex).Chunk(sizeof(int)).SelectMany(word => word.Reverse())]);
 
     private static int PortOf(Match row, string end) => Convert.ToInt32(row.Groups[end].Value, fromBase: 16);
-
-    private static IEnumerable<string> FilesOf(int process) =>
-        (ProcessTable.TryRead(() => Directory.GetFileSystemEntries($"/proc/{process}/fd")) ?? [])
-        .Select(descriptor => ProcessTable.TryRead(() => new FileInfo(descriptor).LinkTarget))
-        .OfType<string>();
 
     private static string NameOf(int process) =>
         process == 0 ? "" : ProcessTable.TryRead(() => File.ReadAllText($"/proc/{process}/comm"))?.Trim() ?? "";

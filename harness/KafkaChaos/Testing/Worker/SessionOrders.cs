@@ -11,9 +11,10 @@ namespace KafkaChaos;
 /// <param name="session">Has started.</param>
 /// <param name="relay">Null if the test reaches the nodes' own addresses.</param>
 /// <param name="connections">Of that session.</param>
+/// <param name="fence">For the test's process to raise.</param>
 /// <param name="say">Takes a line of progress.</param>
 internal sealed class SessionOrders(
-    ClusterSession session, LocalhostCluster? relay, SeparateConnections connections, Action<string> say)
+    ClusterSession session, LocalhostCluster? relay, SeparateConnections connections, FencePlan fence, Action<string> say)
 {
     private static readonly StepAnswer Done = new(StepOutcome.Done);
 
@@ -49,7 +50,8 @@ internal sealed class SessionOrders(
         Platforms.NetworkOf(session.Recorder.Snapshot().Of<RunStarted>().First().Run),
         Launched.Bootstrap,
         Launched.ZooKeeperConnect,
-        Launched.Access.Security);
+        Launched.Access.Security,
+        fence);
 
     private async Task<ClusterSnapshot> SnapshotAsync()
     {

@@ -39,10 +39,11 @@ internal sealed class Worker(WorkerOrder.Job job, ChannelReader<string> orders, 
             : null;
         relay?.CreatesTopics = false;
         var connections = new SeparateConnections(scenario.Topology, LinkedMachine.Current);
-        var options = job.Options with { Extensions = new() { Localhost = relay, Connections = connections } };
+        var fence = new FenceExtension();
+        var options = job.Options with { Extensions = new() { Localhost = relay, Connections = connections, Fence = fence } };
         await using var session = await ClusterSession.StartAsync(draft, faults, scenario.Name, options, view, abort);
         await (relay?.OpenAsync(session.Stage.Folder.Logs, abort) ?? Task.CompletedTask);
-        _ = ServeAsync(new SessionOrders(session, relay, connections, view.Say));
+        _ = ServeAsync(new SessionOrders(session, relay, connections, fence.GetPlan(), view.Say));
         return await session.Completion;
     }
 

@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using KafkaChaos.Clusters;
 using KafkaChaos.Model;
 using KafkaChaos.Runs;
 using KafkaChaos.Scenarios;
@@ -83,4 +84,5 @@ internal sealed record SessionAddresses(
     string Network,
     string NetworkBootstrap,
     string NetworkZooKeeper,
-    IReadOnlyDictionary<string, string> Security);
+    IReadOnlyDictionary<string, string> Security,
+    FencePlan Fence);

@@ -39,7 +39,8 @@ public sealed class UpCommandTests
         {
             string[] command = ["sh", "-c", "sleep 600 & echo $! > \"$FILE\"; exit 7"];
 
-            var code = await UpCommand.RunAsync(command, new Dictionary<string, string> { ["FILE"] = file }, CancellationToken.None);
+            var variables = new Dictionary<string, string> { ["FILE"] = file };
+            var code = await UpCommand.RunAsync(command, variables, _ => { }, CancellationToken.None);
 
             // A process that has ended has no folder, also while nobody has collected it.
             var child = (await File.ReadAllTextAsync(file)).Trim();

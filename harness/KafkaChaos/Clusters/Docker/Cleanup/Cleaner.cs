@@ -4,7 +4,11 @@ using Docker.DotNet.Models;
 
 namespace KafkaChaos.Clusters;
 
-/// <summary>Finds what runs left on this machine, and removes it: by label containers, volumes and networks, by name control groups; loop devices and mounts end with these.</summary>
+/// <summary>Finds what runs left on this machine, and removes it.</summary>
+/// <remarks>
+/// It knows containers, volumes and networks by their labels, and control groups and interfaces by their names. Loop
+/// devices and mounts end with these.
+/// </remarks>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class Cleaner(DockerEngine engine)
 {
@@ -29,6 +33,7 @@ public sealed class Cleaner(DockerEngine engine)
     {
         // In this order: a run makes its network and volumes, which name its lock, before its control groups and devices.
         var unlabelled = ControlGroups.Of(null).Select(path => (Run: ControlGroups.RunOf(path), Name: $"control group {path}")).Concat(DiskTraces.Of(null))
+            .Concat(InterfaceSweep.Of(null))
             .Select(trace => new Thing(Kind.Other, trace.Run, trace.Name, null, null, null, _ => Task.CompletedTask)).ToList();
         var things = await LabelledAsync(null, token);
         var traces = new List<RunTrace>();
@@ -61,6 +66,9 @@ public sealed class Cleaner(DockerEngine engine)
         foreach (var run in runs.Where(run => !run.Any(thing => thing.IsKeptMark)))
         {
             left.AddRange(await RemoveAsync(run.Key, ownerDied: true, token));
+
+            // This program is not on the engine's machine, and sees none of its interfaces.
+            left.AddRange((await InterfaceSweep.RemoveAsync(engine, run.Key, token)).Left);
         }
 
         return left;
@@ -110,6 +118,11 @@ public sealed class Cleaner(DockerEngine engine)
                 await RemoveAllAsync(things.Where(thing => thing.Kind == Kind.Container), cancelled);
                 await RemoveAllAsync(things.Where(thing => thing.Kind == Kind.Other), cancelled);
                 obstacle = await ControlGroupSweep.RemoveAsync(engine, run, cancelled);
+                if (InterfaceSweep.Of(run).Count > 0)
+                {
+                    obstacle = (await InterfaceSweep.RemoveAsync(engine, run, cancelled)).Failure ?? obstacle;
+                }
+
                 var there = await LeftoversAsync(run, shared: false, cancelled);
                 empty = there.Count == 0 ? empty + 1 : 0;
                 traces = there.Count > 0 && there.Count == DiskTraces.Of(run).Count ? traces + 1 : 0;
@@ -167,6 +180,7 @@ public sealed class Cleaner(DockerEngine engine)
     [
         .. (await LabelledAsync(run, token)).Where(thing => shared || thing.Kind != Kind.Shared).Select(thing => thing.Name),
         .. engine.IsElsewhere ? await ControlGroupSweep.TracesAsync(engine, run, token) : ControlGroups.Of(run).Select(path => $"control group {path}").Concat(DiskTraces.Of(run).Select(trace => trace.Name)),
+        .. InterfaceSweep.Of(run).Select(trace => trace.Name),
     ];
 
     private static Task RemoveAllAsync(IEnumerable<Thing> things, CancellationToken token) =>
@@ -203,8 +217,16 @@ public sealed class Cleaner(DockerEngine engine)
             .. networks.Select(one => Of(one.Scope == "swarm" ? Kind.Shared : Kind.Other, one.Labels, $"network {one.Name}", cancelled => RemoveNetworkAsync(one, cancelled))),
             .. (volumes.Volumes ?? []).Where(one => run is null || !SwarmMark.Is(one.Name, run)).Select(one => Of(Kind.Other, one.Labels, $"volume {one.Name}", cancelled => engine.Client.Volumes.RemoveAsync(one.Name, true, cancelled))),
             .. engine.IsElsewhere ? [] : await ServiceImagesAsync(run, token),
+            .. await AbandonedFencesAsync(run, token),
         ];
     }
+
+    // A fence whose process lives is no leftover, although its run may be over.
+    private async Task<IEnumerable<Thing>> AbandonedFencesAsync(string? run, CancellationToken token) =>
+        from fence in await FenceTrace.FindAsync(engine, run, token)
+        where fence.IsAbandoned
+        select new Thing(Kind.Container, fence.Run, $"container {fence.Container}", null, null, null, _ =>
+            engine.RemoveAsync(fence.Container));
 
     // A test's own container may still be in it. That is not ours to remove, and would keep the network for good.
     private async Task RemoveNetworkAsync(NetworkResponse network, CancellationToken token)

@@ -11,8 +11,24 @@ internal static class EngineShell
     private const string Started = "started\n";
 
     /// <returns>What the script printed, or else why it did not run.</returns>
-    public static async Task<(string Output, string? Failure)> RunAsync(
-        DockerEngine engine, string run, string script, CancellationToken token)
+    public static Task<(string Output, string? Failure)> RunAsync(
+        DockerEngine engine, string run, string script, CancellationToken token) =>
+        RunAsync(engine, run, image => ControlGroupSweep.Parameters(image, run, $"echo {Started}{script}", engine.SystemdDriver), token);
+
+    /// <summary>The same for a script that changes the machine's network by <c>ip</c>, and has no other right.</summary>
+    public static Task<(string Output, string? Failure)> RunInNetworkAsync(
+        DockerEngine engine, string run, string script, CancellationToken token) => RunAsync(engine, run, image =>
+        {
+            // An image without that program counts as one in which no shell starts.
+            var parameters = ControlGroupSweep.Parameters(image, run, $"ip link >/dev/null || exit; echo {Started}{script}", false);
+            parameters.HostConfig!.NetworkMode = "host";
+            parameters.HostConfig.CapAdd = ["NET_ADMIN"];
+            parameters.HostConfig.Binds = [];
+            return parameters;
+        }, token);
+
+    private static async Task<(string Output, string? Failure)> RunAsync(
+        DockerEngine engine, string run, Func<string, CreateContainerParameters> parametersOf, CancellationToken token)
     {
         var images = await engine.Client.Images.ListImagesAsync(new ImagesListParameters(), token);
         var names = images.SelectMany(image => image.RepoTags ?? []);
@@ -22,8 +38,7 @@ internal static class EngineShell
         {
             try
             {
-                var parameters = ControlGroupSweep.Parameters(image, run, $"echo {Started}{script}", engine.SystemdDriver);
-                var (output, errors) = await RunContainerAsync(engine, parameters, token);
+                var (output, errors) = await RunContainerAsync(engine, parametersOf(image), token);
                 if (output.StartsWith(Started, StringComparison.Ordinal))
                 {
                     return (output[Started.Length..], null);
