@@ -78,6 +78,13 @@ public sealed class PackageTests : ClusterTest
                 [Test]
                 public Task Unawares() => Cluster.PowerOffAsync(The.Node("kafka-a-1"));
 
+                [Test]
+                public async Task Asserts()
+                {
+                    await Unawares();
+                    Assert.That(await Cluster.ResetAsync(), Proves.NoDamage);
+                }
+
                 [Test, ExpectsDamage]
                 public Task OnPurpose() => Unawares();
             }
@@ -86,6 +93,8 @@ public sealed class PackageTests : ClusterTest
         var output = await project.ShellAsync("! dotnet test");
 
         Assert.That(output, Does.Contain("Failed Unawares").And.Contain("mark it [ExpectsDamage]"));
-        Assert.That(output, Does.Match(@"Failed:\s+1, Passed:\s+1"));
+        Assert.That(output, Does.Match(@"Failed:\s+2, Passed:\s+1"));
+        var ofAsserts = output.Split("Failed Asserts")[1].Split("Failed Unawares")[0];
+        Assert.That(ofAsserts, Does.Contain("Expected: ").And.Not.Contain("ExpectsDamage"));
     }
 }

@@ -95,7 +95,7 @@ internal sealed class BatchFolder(string runs, Action<string> say)
         name is UpgradeBatch.Name or MoveBatch.Name or ClientBatch.Name or "spread"
         && Path.Combine(runs, $"{name}.html") is var page
         && File.Exists(page)
-        && File.ReadAllText(page).Contains("default-src 'none'", StringComparison.Ordinal)
+        && TeamFile.Page(page).AuthorOf(File.ReadAllText(page)) == FileAuthor.KafkaChaos
             ? [page]
             : [];
 

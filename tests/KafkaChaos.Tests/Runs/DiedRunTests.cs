@@ -92,6 +92,17 @@ public sealed class DiedRunTests
         Assert.That(RunSummary.Of(judgement).Why, Is.EqualTo("The disk of the run folder was full."));
     }
 
+    [Test, SecondTier]
+    public async Task Open_WatcherDiedToo_ReplacesThePageOfTheBeginning()
+    {
+        var page = Path.Combine(_folder, "report.html");
+        await File.WriteAllTextAsync(page, "no verdict yet");
+
+        await Bash.RunAsync(AppContext.BaseDirectory, "dotnet KafkaChaos.Tool.dll open \"$run\"", ("run", _folder), ("CI", "true"));
+
+        Assert.That(await File.ReadAllTextAsync(page), Does.Contain("The run was cut off at "));
+    }
+
     [Test]
     public async Task KeepLogs_RunHadKeptSomeItself_AddsToThemAndShortensNone()
     {
