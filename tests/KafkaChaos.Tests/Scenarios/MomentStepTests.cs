@@ -52,6 +52,16 @@ internal sealed class MomentStepTests
         return read.Scenario is not null;
     }
 
+    [TestCase("{ moment: election, of: { same-as: outage } }")]
+    [TestCase("{ log: \"Shutting down\\nclosed\" }")]
+    public void Moment_ThatCannotCome_StillOpensInAStoredRun(string condition)
+    {
+        var text = AfterOutage("kill: { zone: a }", condition);
+
+        Assert.That(Sample.Read(text).Scenario, Is.Null);
+        Assert.That(ScenarioReader.ReadKept(text, "scenario.yaml", topology: null).Scenario, Is.Not.Null);
+    }
+
     [TestCase("{ when: election, §of: { zone: b }, within: 5s, kill: { zone: a } }", "of", "when")]
     [TestCase("{ after: 1s, restart: { zone: a }, §wait: nothing }", "wait", "restart")]
     public void Key_BesideTheMapThatTakesIt_IsSentThere(string step, string key, string owner) =>
