@@ -39,7 +39,7 @@ internal static class PlainStart
             var id = await DockerAsync(
                 ["run", "--detach", .. labels, "--name", $"{run.Name}-{node.Name}", "--hostname", node.Name, "--network", run.Name, "--ip", addresses[node.Name],
                     .. addresses.SelectMany(host => new[] { "--add-host", $"{host.Key}:{host.Value}" }),
-                    "--user", "0:0", "--volume", $"{configuration.WriteTo(Path.Combine(folder, node.Name))}:{NodeConfiguration.Folder}", "--entrypoint", "java", image.Reference,
+                    "--user", "0:0", "--volume", $"{configuration.WriteTo(Path.Combine(folder, node.Name), new())}:{NodeConfiguration.Folder}", "--entrypoint", "java", image.Reference,
                     .. image.ClassPath, .. node.Kind == NodeKind.Kafka ? KafkaFlags : ZooKeeperFlags,
                     .. configuration.Command.Where(argument => argument.StartsWith("-D", StringComparison.Ordinal)), .. configuration.Command.TakeLast(2)],
                 token);

@@ -44,7 +44,7 @@ internal static class ExplainVerb
             var runner = BatchRunner.Runner(options, verb, _ => ProgressView.Create());
             var explainer = new Explainer(first, parsed.GetValue(most), runner) { Say = Say };
             InputCheck.StopHere(needsDocker: true);
-            await HostConsent.RequireAsync([first.Scenario], parsed.GetValue(yes), token);
+            await HostConsent.RequireAsync([explainer.Repeated.Scenario], parsed.GetValue(yes), token);
             Elsewhere.Continues(first.Folder, options.Runs);
             await Platforms.RequireAsync(options, token);
 

@@ -50,20 +50,29 @@ internal sealed record ExplainedRun(string Folder, ReadResult Read, Judgement Ju
         }
 
         var read = files.ReadScenario(recorded.Scenario.Name);
-        if (read.Required.Service is not null && read.Text.Contains(ServiceSecrets.Hidden, StringComparison.Ordinal))
+        if (HasNamelessSecret(read))
         {
             throw Refusal(path, "the run's folder doesn't keep the service's secret; write it as ${NAME}, and run again");
         }
 
         var run = new ExplainedRun(Path.GetFullPath(files.Folder), read, recorded.Judge());
-        return run.Damage.CanBeExplained(run.Scenario.Expect)
-            ? run
-            : throw Refusal(path, "this run lost nothing and had no outage, so there is no damage to explain");
+        if (!run.Damage.CanBeExplained(run.Scenario.Expect))
+        {
+            throw Refusal(path, "this run lost nothing and had no outage, so there is no damage to explain");
+        }
+
+        Runnable.RequireVariables(read);
+        return run;
     }
 
     /// <summary>The nodes that a step went to; empty if the run didn't get that far.</summary>
     public static IReadOnlyList<string> NodesOf(Trial trial, int step) =>
         [.. trial.Faults.ActionsOf(step).SelectMany(action => action.Nodes).Distinct()];
+
+    // Older run folders have no variable in the place of a service's secret.
+    private static bool HasNamelessSecret(ReadResult read) =>
+        YamlEdit.ValueOf(YamlDocument.Parse(read.Text, "", new Problems()), ServiceReader.Key) is YamlMap service
+        && YamlText.Of(service).Contains(KnownSecrets.Hidden, StringComparison.Ordinal);
 
     private static ScenarioException Refusal(string path, string reason) => new([new Problem(path, 0, 0, "", reason, null, [])]);
 }

@@ -50,6 +50,9 @@ internal sealed class Explainer
     /// <summary>How many runs it takes at most, if all of them are conclusive.</summary>
     public int Runs { get; }
 
+    /// <summary>The first run's scenario as it runs again, with its secrets.</summary>
+    public ReadResult Repeated => _controls.Repeat.Read;
+
     /// <summary>Told a line before and after each run.</summary>
     public Action<string> Say { get; init; } = _ => { };
 
@@ -203,7 +206,7 @@ internal sealed class Explainer
     private FixedScenario WriteFixed(Change fix, FixEffect effect)
     {
         var (read, difference) = _controls.Fixed(fix);
-        TeamFolder.Write(FixedFileWith(read.Text));
+        TeamFolder.Write(FixedFileWith(new StoredScenario(read.Secrets).Of(read.Text)));
         return new(effect, FixedFile, difference);
     }
 

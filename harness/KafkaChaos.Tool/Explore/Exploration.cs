@@ -132,7 +132,7 @@ internal sealed class Exploration(Layout layout, IdeaMaker maker, ExplorationLog
         var name = Enumerable.Range(1, int.MaxValue)
             .Select(number => number == 1 ? stem : $"{stem}-{number}")
             .First(free => !Path.Exists(PathOf(free)));
-        await File.WriteAllTextAsync(PathOf(name), idea.Read(layout, name).Text, CancellationToken.None);
+        await StoreAsync(idea.Read(layout, name), name);
         var attempt = await run(PathOf(name), token);
         say(string.Create(CultureInfo.InvariantCulture, $"  {Word(attempt)} after {Durations.WholeSeconds(attempt.Took)}{(attempt.Code is ExitCode.Inconclusive or ExitCode.Environment ? $": {attempt.Said}" : "")}"));
         _refused = attempt.Code == ExitCode.Environment ? _refused + 1 : 0;
@@ -140,6 +140,19 @@ internal sealed class Exploration(Layout layout, IdeaMaker maker, ExplorationLog
             : _refused == MostRefused ? $"This machine can't go on: {attempt.Said}"
             : null;
         return new(idea, name, attempt);
+    }
+
+    // The file gets variables in place of secrets, and the process that runs it inherits their values.
+    private Task StoreAsync(ReadResult scenario, string name)
+    {
+        var redacted = new StoredScenario(scenario.Secrets);
+        var text = redacted.Of(scenario.Text);
+        foreach (var variable in VariableReferences.In(text))
+        {
+            Environment.SetEnvironmentVariable(variable, redacted.Needed.GetValueOrDefault(variable) ?? UserEnvironment.Variable(variable));
+        }
+
+        return File.WriteAllTextAsync(PathOf(name), text, CancellationToken.None);
     }
 
     // A night has hundreds of runs, and their scenarios can be made again from their seeds.

@@ -57,7 +57,9 @@ internal sealed class InitCluster
         {
             // A topology that the user gave is the team's own, and so is its copy.
             var isImported = file.Path == draft.TopologyPath;
-            draft.Add(draft.TopologyPath, isImported ? SnapshotFile.Of(file.Path, file.Text).Text : file.Text);
+            var redacted = new StoredScenario(new());
+            draft.Add(draft.TopologyPath, isImported ? SnapshotFile.Of(file.Path, file.Text).Text : redacted.Of(file.Text));
+            redacted.TellVariables(draft.Notes.Add);
         }
 
         return file is null ? null : Read(file);

@@ -85,7 +85,8 @@ internal static class AdviseVerb
         }
 
         // Settings that name today's nodes, such as machines, no longer fit.
-        var text = AdvisedLayout.Of(layout, advice);
+        var redacted = new StoredScenario(new());
+        var text = redacted.Of(AdvisedLayout.Of(layout, advice));
         if (ScenarioReader.ReadTopologyText(text, wanted) is { Topology: null } broken)
         {
             throw new ScenarioException(broken.Problems);
@@ -93,5 +94,6 @@ internal static class AdviseVerb
 
         TeamFolder.Write(TeamFile.Renewable(wanted, text, "advise --write", old => UnmarkedFiles.OfAdvisedLayout(old, text)));
         Console.Error.WriteLine(SafeText.Line($"Wrote {wanted}."));
+        redacted.TellVariables(Console.Error.WriteLine);
     }
 }

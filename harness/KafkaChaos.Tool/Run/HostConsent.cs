@@ -24,8 +24,9 @@ internal static class HostConsent
         }
 
         // Whoever is asked must see all, because code could pass for a secret. A log of CI must not.
-        var (warning, secrets) = (Warning(services), new ServiceSecrets());
-        secrets.AddSetting("", warning);
+        var (warning, secrets) = (Warning(services), new KnownSecrets());
+        secrets.AddText("", warning);
+        secrets.AddVariables(services.SelectMany(service => service.Environment, (_, variable) => (variable.Key, variable.Value)));
         if (!await Agreement.GivenAsync(isGiven ? secrets.Hide(warning) : warning, isGiven, Console.In, Console.Error, token))
         {
             throw new NotAgreedException();

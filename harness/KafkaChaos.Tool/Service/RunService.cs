@@ -73,13 +73,14 @@ internal sealed class RunService : RunSubcommand
             }
         }
 
+        var redacted = new StoredScenario(project.Secrets);
         if (given is not null)
         {
             var chosen = plan.Items.Select(item => item.Read.Required.Name).ToList();
-            return WriteOnly(files.FindAll(file => chosen.Contains(Path.GetFileNameWithoutExtension(file.Path))), given);
+            return WriteOnly(files.FindAll(file => chosen.Contains(Path.GetFileNameWithoutExtension(file.Path))), given, redacted);
         }
 
-        var stored = files.Zip(input.Items, (file, item) => StoredFile(file.Path, ServiceSection.WithoutSecrets(item.Read))).ToList();
+        var stored = files.Zip(input.Items, (file, item) => StoredFile(file.Path, redacted.Of(item.Read.Text))).ToList();
         TeamFolder.Check(stored);
         InputCheck.StopHere(needsDocker: true);
         TeamFolder.Write(stored);
@@ -120,12 +121,6 @@ internal sealed class RunService : RunSubcommand
         {
             yield return "--answers-within has no effect, because the input is no URL";
         }
-
-        string?[] texts = [service.Input.Url, service.Input.Value, service.OutputCommand, service.SetUp, .. service.HostCommand];
-        if (ServiceSecrets.AreIn("", string.Join(' ', texts)))
-        {
-            yield return "the input or a command has a secret; results hide it, but --write saves it";
-        }
     }
 
     private static bool NeverWorked(BatchRun run) => run.Judgement is null or { Impact.Service.Accepted: 0 };
@@ -151,12 +146,13 @@ internal sealed class RunService : RunSubcommand
         }
     }
 
-    private static int WriteOnly(List<SourceFile> files, string folder)
+    private static int WriteOnly(List<SourceFile> files, string folder, StoredScenario redacted)
     {
         InputCheck.StopHere(needsDocker: false);
-        TeamFolder.Write(files.ConvertAll(file => TeamFile.Renewable(file.Path, file.Text, "run service --write")));
+        TeamFolder.Write(files.ConvertAll(file => TeamFile.Renewable(file.Path, redacted.Of(file.Text), "run service --write")));
         Console.WriteLine(
             $"Wrote {Plurals.Count(files.Count, "scenario")}. Run them with: {ToolName.Here} run {FilledCommand.Quoted(folder)}");
+        redacted.TellVariables(Console.WriteLine);
         return ExitCode.Passed;
     }
 }

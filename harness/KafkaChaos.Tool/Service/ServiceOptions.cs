@@ -142,28 +142,9 @@ internal sealed class ServiceOptions
 
     private static YamlMap? Pairs(ParseResult parsed, Option<string[]> option) => parsed.GetValue(option) is [_, ..] pairs
         ? Section(pairs.Select(pair => pair.Split('=', 2) is [[_, ..] name, var value]
-            ? (name, (YamlNode?)Name(WithoutSecret(name, value)))
+            ? (name, (YamlNode?)Name(value))
             : throw Refusal($"write {option.Name} as NAME=VALUE")))
         : null;
-
-    // The scenarios are meant to be committed, so a secret reaches them through the environment.
-    private static string WithoutSecret(string name, string value)
-    {
-        if (!ServiceSecrets.AreIn(name, value))
-        {
-            return value;
-        }
-
-        var letters = name.ToUpperInvariant().Select(letter => char.IsAsciiLetterOrDigit(letter) ? letter : '_');
-        var variable = $"SERVICE_{string.Concat(letters)}";
-        Environment.SetEnvironmentVariable(variable, value);
-        if (UserEnvironment.IsHere)
-        {
-            Console.Error.WriteLine($"The scenarios take the secret in {name} from the environment variable {variable}.");
-        }
-
-        return $"${{{variable}}}";
-    }
 
     private YamlMap Input(ParseResult parsed, bool isSaved)
     {

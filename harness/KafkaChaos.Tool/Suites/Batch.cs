@@ -142,14 +142,18 @@ internal sealed class Batch(BatchPlan plan, Func<BatchItem, int, CancellationTok
         }
         catch (EnvironmentException problem)
         {
-            var ended = NotStarted(new RunSummary(problem.What, $"{problem.Where}: {problem.Seen}", problem.Remedy));
+            var ended = NotStarted(new RunSummary(problem.What, Hide($"{problem.Where}: {problem.Seen}"), problem.Remedy));
             return problem.HadRunBegun ? ended with { Outcome = BatchOutcome.Inconclusive } : ended;
         }
         catch (Exception problem)
         {
             // The others are still worth running.
-            return NotStarted(new RunSummary($"KafkaChaos {RunEnvironment.ToolVersion} failed: {problem.Message}", null, $"Please report it with this:\n{problem}"));
+            var failure = $"KafkaChaos {RunEnvironment.ToolVersion} failed: {problem.Message}";
+            return NotStarted(new RunSummary(Hide(failure), null, Hide($"Please report it with this:\n{problem}")));
         }
+
+        // Docker's own errors may quote a container's command.
+        string Hide(string text) => item.Read.Secrets.Hide(text);
 
         BatchRun NotStarted(RunSummary summary) =>
             new(round, BatchOutcome.NotStarted, summary, time.GetElapsedTime(began), null) { IsRotating = item.IsRotating };

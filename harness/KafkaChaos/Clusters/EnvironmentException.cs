@@ -1,3 +1,5 @@
+using KafkaChaos.Model;
+
 namespace KafkaChaos.Clusters;
 
 /// <summary>This machine, its engine or its images cannot do what a run needs. Ends a run with exit code 3.</summary>
@@ -39,4 +41,13 @@ public class EnvironmentException(string what, string where, string seen, string
 
     /// <summary>What to do.</summary>
     public string Remedy { get; } = remedy;
+
+    /// <summary>The same without secrets, and without its cause, which would show them.</summary>
+    internal EnvironmentException Without(KnownSecrets secrets) =>
+        new(secrets.Hide(What), secrets.Hide(Where), secrets.Hide(Seen), secrets.Hide(Expected), secrets.Hide(Remedy))
+        {
+            MayPass = MayPass,
+            Unavailable = Unavailable,
+            HadRunBegun = HadRunBegun,
+        };
 }

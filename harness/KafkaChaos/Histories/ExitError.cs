@@ -79,8 +79,8 @@ internal static class ExitError
     /// <summary>The beginning of an error in one line, without the secrets that it or the settings have.</summary>
     public static string Excerpt(string error, Topology topology)
     {
-        var secrets = new ServiceSecrets();
-        secrets.AddSetting("", error);
+        var secrets = new KnownSecrets();
+        secrets.AddText("", error);
         IReadOnlyDictionary<string, string>?[] settings = [topology.Kafka?.Settings, topology.ZooKeeper?.Settings];
         foreach (var (name, value) in settings.SelectMany(all => all ?? Enumerable.Empty<KeyValuePair<string, string>>()))
         {

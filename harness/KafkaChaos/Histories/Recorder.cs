@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using KafkaChaos.Model;
 
 namespace KafkaChaos.Histories;
 
@@ -18,6 +19,7 @@ public sealed class Recorder : IAsyncDisposable
     private readonly WallClock _wall;
     private readonly CancellationTokenSource _broken = new();
     private readonly TaskCompletionSource _written = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private EventRedaction? _redaction;
     private TimeSpan _latest;
     private bool _ended;
 
@@ -56,6 +58,9 @@ public sealed class Recorder : IAsyncDisposable
 
     /// <summary>Why the disk refused the history; null where it did not.</summary>
     public Exception? Failure { get; private set; }
+
+    /// <summary>No event has them, and whoever stores other text of the run hides them, too.</summary>
+    internal KnownSecrets Secrets { get; init; } = new();
 
     /// <summary>The run's producers. Some write their place here into their records, in place of their name.</summary>
     internal IReadOnlyList<string> NumberedProducers { get; private set; } = [];
@@ -101,6 +106,7 @@ public sealed class Recorder : IAsyncDisposable
             return;
         }
 
+        one = (_redaction ??= new(Secrets)).Of(one);
         lock (_lock)
         {
             if (_ended)
@@ -135,6 +141,7 @@ public sealed class Recorder : IAsyncDisposable
     /// <param name="send">Its times, and what it came to.</param>
     internal void Record(in RecordOrigin of, RecordFields send)
     {
+        send.Error = send.Error is null ? null : Secrets.HideCertain(send.Error);
         lock (_lock)
         {
             if (_ended)

@@ -23,7 +23,7 @@ internal static class MomentEnds
 
         bool IsLogged(string text, NodeKind kind) => topology.Nodes
             .Where(node => node.Kind == kind)
-            .Select(node => NodeLogs.PathOf(folder, node.Name))
+            .Select(node => LogFiles.PathOf(folder, node.Name))
             .Where(File.Exists)
             .SelectMany(path => File.ReadLines(path))
             .Any(line => line.Contains(text, StringComparison.Ordinal));

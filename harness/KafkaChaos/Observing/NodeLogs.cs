@@ -11,24 +11,17 @@ public sealed partial class NodeLogs
     private readonly Func<CancellationToken, Task<IReadOnlyList<INodeOutput>>> _outputs;
     private readonly Topology _topology;
     private readonly Recorder _recorder;
+    private readonly LogFiles _files;
 
     /// <param name="outputs">Finds what the nodes printed.</param>
     /// <param name="topology">Knows of which kind a node is.</param>
     /// <param name="recorder">Gets the signs.</param>
     internal NodeLogs(Func<CancellationToken, Task<IReadOnlyList<INodeOutput>>> outputs, Topology topology, Recorder recorder) =>
-        (_outputs, _topology, _recorder) = (outputs, topology, recorder);
+        (_outputs, _topology, _recorder, _files) = (outputs, topology, recorder, new(recorder.Secrets));
 
     /// <summary>Writes <c>NODE.log</c> for each node that ever ran, each line behind the engine's time stamp.</summary>
     /// <exception cref="IOException">The folder cannot be written.</exception>
-    public async Task KeepAsync(string folder, CancellationToken token)
-    {
-        Directory.CreateDirectory(folder);
-        await Task.WhenAll((await _outputs(token)).Select(async output =>
-        {
-            await using var file = new FileStream(PathOf(folder, output.Node), FileMode.Create, FileAccess.Write, FileShare.Read);
-            await output.CopyAsync(file, token);
-        }));
-    }
+    public async Task KeepAsync(string folder, CancellationToken token) => await _files.WriteAsync(await _outputs(token), folder, token);
 
     /// <summary>Records the signs in what <see cref="KeepAsync"/> wrote, and writes a <see cref="LogSummary"/> and a <see cref="DiskForecast"/> beside it.</summary>
     public async Task RecordSignsAsync(string folder, CancellationToken token)
@@ -53,7 +46,7 @@ public sealed partial class NodeLogs
         var lastUndo = faults.Faults.EffectsOf(kind => kind.IsUndo || kind.Fault.Returns()).LastOrDefault()?.At;
         var summary = new LogSummary(firstFault, lastUndo, _recorder.OnClock);
         var forecast = new DiskForecast(_topology, faults.Of<DiskMeasured>(), _recorder.OnClock);
-        foreach (var node in _topology.Nodes.Where(node => File.Exists(PathOf(folder, node.Name))))
+        foreach (var node in _topology.Nodes.Where(node => File.Exists(LogFiles.PathOf(folder, node.Name))))
         {
             var hostErrors = new LastHostErrors(node.Name, faults, _recorder.OnClock);
             var exitErrors = new LastErrors(node.Name, faults, _topology, _recorder.OnClock);
@@ -62,7 +55,7 @@ public sealed partial class NodeLogs
             var loads = new LogLoading(node.Name, _topology, _recorder.OnClock);
             var snapshots = new FuzzySnapshots();
             LogSign? previous = null;
-            await foreach (var line in File.ReadLinesAsync(PathOf(folder, node.Name), token))
+            await foreach (var line in _files.ReadAsync(folder, node.Name, token))
             {
                 summary.Add(node.Name, line);
                 forecast.Add(node.Name, line);
@@ -80,7 +73,7 @@ public sealed partial class NodeLogs
             found.ForEach(take);
         }
 
-        await File.WriteAllTextAsync(Path.Combine(folder, LogSummary.FileName), $"{summary}{forecast}", token);
+        await File.WriteAllTextAsync(Path.Combine(folder, LogSummary.FileName), _recorder.Secrets.Hide($"{summary}{forecast}"), token);
     }
 
     /// <returns>Null if the line shows no event.</returns>
@@ -104,6 +97,4 @@ public sealed partial class NodeLogs
 
         return sign;
     }
-
-    internal static string PathOf(string folder, string node) => Path.Combine(folder, $"{node}.log");
 }

@@ -1,6 +1,7 @@
 using KafkaChaos.Checking;
 using KafkaChaos.Clusters;
 using KafkaChaos.Histories;
+using KafkaChaos.Model;
 using KafkaChaos.Observing;
 using KafkaChaos.Reports;
 
@@ -12,9 +13,10 @@ internal static class DiedRun
     /// <summary>Keeps the nodes' logs, as the run's own ending would have.</summary>
     /// <param name="folder">That of the run. A benchmark's has no scenario, and gets no logs.</param>
     /// <param name="outputs">Finds what the nodes printed.</param>
+    /// <param name="secrets">Those of the run.</param>
     /// <param name="token">Ends the copying. What was copied until then stays.</param>
     public static async Task KeepLogsAsync(
-        string folder, Func<CancellationToken, Task<IReadOnlyList<INodeOutput>>> outputs, CancellationToken token)
+        string folder, Func<CancellationToken, Task<IReadOnlyList<INodeOutput>>> outputs, KnownSecrets secrets, CancellationToken token)
     {
         var run = new RunFolder(folder);
         if (!run.HasScenario)
@@ -22,13 +24,10 @@ internal static class DiedRun
             return;
         }
 
-        var topology = run.ReadScenario("run").Required.Topology;
         var copies = Directory.CreateDirectory($"{run.Logs}.unfinished");
         try
         {
-            // The history is the run's own, so nothing is added to it.
-            await using var recorder = new Recorder("/dev/null", FileMode.Open);
-            await new NodeLogs(outputs, topology, recorder).KeepAsync(copies.FullName, token);
+            await new LogFiles(secrets).WriteAsync(await outputs(token), copies.FullName, token);
         }
         finally
         {

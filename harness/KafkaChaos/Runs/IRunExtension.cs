@@ -1,4 +1,5 @@
 using KafkaChaos.Clusters;
+using KafkaChaos.Model;
 using KafkaChaos.Nemeses;
 using KafkaChaos.Workloads;
 
@@ -8,6 +9,9 @@ namespace KafkaChaos.Runs;
 /// <remarks>The hooks of the cleanup are called however far the run got.</remarks>
 internal interface IRunExtension : ILaunchHooks, IStepHooks, IAsyncDisposable
 {
+    /// <summary>Those of the files that it has read while the run was prepared. The run adds its own to them.</summary>
+    KnownSecrets? Secrets => null;
+
     /// <summary>The nodes have been started, and need not be ready.</summary>
     Task StartAsync(ICluster cluster, RunSetup setup, CancellationToken cancellationToken) => Task.CompletedTask;
 

@@ -2,6 +2,7 @@ using System.Runtime.ExceptionServices;
 using Confluent.Kafka;
 using KafkaChaos.Clusters;
 using KafkaChaos.Histories;
+using KafkaChaos.Model;
 using KafkaChaos.Nemeses;
 using KafkaChaos.Probing;
 using KafkaChaos.Reports;
@@ -40,10 +41,27 @@ public static class Run
     /// <summary>Runs with any source of steps.</summary>
     internal static async Task<RunResult> ExecuteAsync(RunPlan plan, RunOptions options, IProgressView view, CancellationToken token)
     {
+        var secrets = new KnownSecrets();
+        secrets.Add(plan.Read.Secrets.Content);
+        secrets.AddText("command", options.Command ?? "");
+        try
+        {
+            return await ExecuteAsync(plan, options, secrets, new RedactedView(view, secrets), token);
+        }
+        // A suite stores why a run didn't start, and a test's runner does.
+        catch (EnvironmentException problem) when (secrets.Hide($"{problem}") != $"{problem}")
+        {
+            throw problem.Without(secrets);
+        }
+    }
+
+    private static async Task<RunResult> ExecuteAsync(
+        RunPlan plan, RunOptions options, KnownSecrets secrets, RedactedView view, CancellationToken token)
+    {
         // 1. Prepare.
         Runnable.Require(plan);
         await using var extensions = new RunExtensions([.. options.Extensions.Choose(plan.Scenario, view.Say)]);
-        await using var setup = await RunSetup.MakeAsync(plan, options, extensions, view.Say, token);
+        await using var setup = await RunSetup.MakeAsync(plan, options, extensions, secrets, view.Say, token);
         var (platform, folder, recorder) = setup;
         var ending = await BeginHistoryAsync(plan, setup, extensions, view);
 
@@ -85,7 +103,7 @@ public static class Run
     }
 
     private static async Task<RunEnding> BeginHistoryAsync(
-        RunPlan plan, RunSetup setup, RunExtensions extensions, IProgressView view)
+        RunPlan plan, RunSetup setup, RunExtensions extensions, RedactedView view)
     {
         var (platform, folder, recorder) = setup;
         recorder.Record(new RunStarted(platform.Run, plan.Scenario.Name, recorder.Utc, RunEnvironment.ToolVersion)
@@ -112,7 +130,7 @@ public static class Run
     }
 
     // The verdict tells of a cluster that fails under load. It says nothing of one that never got so far, or of our own bug.
-    private static void ThrowUnlessJudged(Exception? failure, RunSetup setup, RunEnding ending, IProgressView view)
+    private static void ThrowUnlessJudged(Exception? failure, RunSetup setup, RunEnding ending, RedactedView view)
     {
         var (_, folder, recorder) = setup;
         if (failure is null || (!IsBug(failure) && recorder.Snapshot().Began(Phase.WarmingUp) is not null))

@@ -21,7 +21,7 @@ internal sealed class RunEnding(Scenario scenario, IPlatform platform, Recorder 
     public IReadOnlyList<NextStep> NextSteps =>
         [.. Extensions.SelectMany(extension => extension.NextSteps), .. platform.NextSteps];
 
-    public NodeLogs Logs => new(platform.OutputsAsync, scenario.Topology, recorder);
+    public NodeLogs Logs => field ??= new(platform.OutputsAsync, scenario.Topology, recorder);
 
     /// <summary>Writes a page that says that there is no verdict yet. It stays where the machine dies with the run.</summary>
     public Task BeginReportsAsync() => KeepReportsAsync(recorder.Snapshot(), new Judgement(Verdict.Inconclusive, platform.Run, scenario.Name, scenario.Question,

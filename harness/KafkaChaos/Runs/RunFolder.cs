@@ -3,6 +3,7 @@ using System.Globalization;
 using System.Text.Json;
 using KafkaChaos.Checking;
 using KafkaChaos.Histories;
+using KafkaChaos.Model;
 using KafkaChaos.Scenarios;
 
 namespace KafkaChaos.Runs;
@@ -40,24 +41,32 @@ public sealed record RunFolder(string Path)
 
     /// <summary>Makes a new folder <c>TIME-SCENARIO</c> and keeps the scenario in it.</summary>
     /// <exception cref="IOException">It cannot be made or written.</exception>
-    public static RunFolder Create(string runs, ReadResult read, TimeProvider time)
+    public static RunFolder Create(string runs, ReadResult read, TimeProvider time) => Create(runs, read, time, new KnownSecrets());
+
+    /// <summary>The same, also without secrets that the scenario only repeats.</summary>
+    internal static RunFolder Create(string runs, ReadResult read, TimeProvider time, KnownSecrets secrets)
     {
         var name = read.Scenario!.Name;
         var stem = System.IO.Path.Combine(runs, $"{time.GetUtcNow().ToString(TimeFormat, CultureInfo.InvariantCulture)}-{name}");
         var path = Enumerable.Range(1, int.MaxValue).Select(number => number == 1 ? stem : $"{stem}-{number}").First(Claim);
         var folder = new RunFolder(path);
-        File.WriteAllText(folder.Files.Scenario, ServiceSection.WithoutSecrets(read));
-        if (read.TopologyFile is { } topology)
-        {
-            File.WriteAllText(folder.Files.Topology, topology.Text);
-        }
-
+        folder.Keep(read, secrets);
         return folder;
     }
 
-    /// <summary>Puts a scenario in the place of the one that is kept, as a test takes one more step.</summary>
+    /// <summary>Stores a scenario without its secrets, also in the place of another, as a test takes one more step.</summary>
     /// <exception cref="IOException">It cannot be written.</exception>
-    internal void Rewrite(ReadResult read) => File.WriteAllText(Files.Scenario, read.Text);
+    internal void Keep(ReadResult read, KnownSecrets secrets)
+    {
+        secrets.Add(read.Secrets.Content);
+        var stored = new StoredScenario(secrets);
+        if (read.TopologyFile is { } topology)
+        {
+            File.WriteAllText(Files.Topology, stored.Of(topology.Text));
+        }
+
+        File.WriteAllText(Files.Scenario, stored.Of(read.Text));
+    }
 
     /// <summary>Reads back the scenario of a run.</summary>
     /// <param name="name">As the history names it.</param>

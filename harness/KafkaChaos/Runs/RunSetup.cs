@@ -1,5 +1,6 @@
 using KafkaChaos.Clusters;
 using KafkaChaos.Histories;
+using KafkaChaos.Model;
 
 namespace KafkaChaos.Runs;
 
@@ -13,16 +14,23 @@ internal sealed record RunSetup(IPlatform Platform, RunFolder Folder, Recorder R
     /// <exception cref="EnvironmentException">The machine, the engine or an image cannot do it.</exception>
     /// <exception cref="IOException">The run folder cannot be written.</exception>
     public static async Task<RunSetup> MakeAsync(
-        RunPlan plan, RunOptions options, RunExtensions extensions, Action<string> say, CancellationToken token)
+        RunPlan plan, RunOptions options, RunExtensions extensions, KnownSecrets secrets, Action<string> say, CancellationToken token)
     {
         var platform = plan.Platform ?? await Platforms.ChooseAsync(options, extensions, say, token);
         try
         {
             var facts = await platform.PrepareAsync(plan.Read.Required, token);
-            var folder = RunFolder.Create(options.Runs, plan.Read, TimeProvider.System);
+            foreach (var ofExtension in extensions.Select(extension => extension.Secrets).OfType<KnownSecrets>())
+            {
+                secrets.Add(ofExtension.Content);
+                ofExtension.Add(secrets.Content);
+            }
+
+            var folder = RunFolder.Create(options.Runs, plan.Read, TimeProvider.System, secrets);
+            var command = options.Command is null ? null : secrets.HideCertain(options.Command);
             // From here on a run that is cancelled ends with a verdict that says so.
-            await folder.WriteEnvironmentAsync(RunEnvironment.Of(facts) with { Command = options.Command }, CancellationToken.None);
-            return new(platform, folder, new Recorder(folder.History));
+            await folder.WriteEnvironmentAsync(RunEnvironment.Of(facts) with { Command = command }, CancellationToken.None);
+            return new(platform, folder, new Recorder(folder.History) { Secrets = secrets });
         }
         catch
         {

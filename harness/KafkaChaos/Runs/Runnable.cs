@@ -1,3 +1,4 @@
+using KafkaChaos.Clusters;
 using KafkaChaos.Model;
 using KafkaChaos.Scenarios;
 using KafkaChaos.Workloads;
@@ -15,6 +16,20 @@ internal static class Runnable
     /// <exception cref="ScenarioException">It can't be run.</exception>
     public static void Require(RunPlan plan) => Require(plan.Read, plan.IsWatched ? _ => [] : NotYet.OfTopology);
 
+    /// <exception cref="EnvironmentException">The scenario takes a secret from a variable that is not set.</exception>
+    public static void RequireVariables(ReadResult read)
+    {
+        if (read.MissingVariables is [_, ..] missing)
+        {
+            throw new EnvironmentException(
+                "The scenario takes secrets from environment variables. A run's folder keeps only their names.",
+                read.Required.Name,
+                $"the environment has no variable {string.Join(", ", missing)}",
+                "a value for each ${NAME}",
+                "set each to the secret that it stands for, and start again");
+        }
+    }
+
     /// <summary>The clients whose settings librdkafka refuses. Only that library knows which it takes.</summary>
     public static IEnumerable<Problem> RefusedSettings(Scenario scenario) => scenario.Load is not { } load
         ? []
@@ -31,7 +46,13 @@ internal static class Runnable
         }
 
         List<Problem> problems = [.. findUnsupported(scenario), .. RefusedSettings(scenario), .. CollidingTopics(scenario)];
-        return problems.Count > 0 ? throw new ScenarioException(problems) : scenario;
+        if (problems.Count > 0)
+        {
+            throw new ScenarioException(problems);
+        }
+
+        RequireVariables(read);
+        return scenario;
     }
 
     // KRaft lets such topics pass if they are created together, as those of a run are.

@@ -4,7 +4,7 @@ namespace KafkaChaos.Scenarios;
 
 /// <summary>What became of a scenario file.</summary>
 /// <param name="Scenario">Null where a problem is an error.</param>
-/// <param name="Text">The file as read, for the run folder; empty where it could not be read.</param>
+/// <param name="Text">The file as read, with its secrets; empty where it could not be read.</param>
 /// <param name="Problems">All of them, in the order of the file.</param>
 /// <param name="TopologyFile">The file that <c>topology:</c> names, where it names one.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
@@ -15,6 +15,12 @@ public sealed record ReadResult(Scenario? Scenario, string Text, IReadOnlyList<P
 
     /// <summary>Where the files are that the text names by relative paths.</summary>
     internal string Folder { get; init; } = "";
+
+    /// <summary>Those that its files have, or take from the environment.</summary>
+    internal KnownSecrets Secrets { get; init; } = new();
+
+    /// <summary>The variables for secrets that a run of it needs, and that are not set.</summary>
+    internal IReadOnlyList<string> MissingVariables { get; init; } = [];
 
     /// <summary>Whether the scenario names a topology for each metadata mode.</summary>
     internal bool HasBothModes { get; init; }
@@ -120,10 +126,17 @@ public static class ScenarioReader
             (root, text) = (inlined, YamlText.Of(inlined));
         }
 
+        root = root is null ? null : reading.Secrets.Read(root, fillsIn: !reading.IsStored);
         var read = root is null ? null : new RootReader(Path.GetFileNameWithoutExtension(reading.File)).Read(root, "", reading);
-        var scenario = reading.Problems.HasErrors ? null : read?.Value;
+        var secrets = reading.Secrets.Complete(read?.Value.Topology);
+        reading.Secrets.RefuseInUndoCommands(reading.Problems);
+
+        // Every report repeats the question.
+        var scenario = reading.Problems.HasErrors || read is null ? null : read.Value with { Question = secrets.Hide(read.Value.Question) };
         return new ReadResult(scenario, text, reading.Problems.InOrder(), reading.TopologyFile)
         {
+            Secrets = secrets,
+            MissingVariables = reading.Secrets.Missing,
             Folder = Path.GetDirectoryName(reading.File) ?? "",
             HasBothModes = reading.HasBothModes,
             Running = reading.Running,

@@ -13,7 +13,7 @@ internal sealed partial class FileWriterTests
 
         // The folder of one run, of explain, or of explore.
         "RunFolder", "RunReport", "VerdictFile", "Recorder", "DiedRun", "RunExcerpt", "TestCluster", "NodeConfiguration",
-        "NodeLogs", "LogSegments", "ClientLog", "HostLog", "ServiceLogs", "RunMonitor", "RunWatcher", "RunningPlatform",
+        "NodeLogs", "LogFiles", "LogSegments", "ClientLog", "HostLog", "ServiceLogs", "RunMonitor", "RunWatcher", "RunningPlatform",
         "UndoJournal", "GuardClusterVerb", "ContainerFiles", "ExplainReport", "Exploration", "ExplorationLog", "RunEnding",
 
         // A suite's results, and the pages that TeamFolder has checked before the runs.

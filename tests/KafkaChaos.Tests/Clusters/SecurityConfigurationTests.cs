@@ -122,7 +122,7 @@ public sealed class SecurityConfigurationTests
         var folder = Directory.CreateTempSubdirectory("kafkachaos-secrets-").FullName;
         try
         {
-            configuration.WriteTo(folder);
+            configuration.WriteTo(folder, new());
             var kept = string.Concat(Directory.GetFiles(folder, "*", SearchOption.AllDirectories).Select(File.ReadAllText));
             Assert.That(kept, Does.Contain($"{protocol}://"));
             Assert.That(logins.Passwords.Values.Where(kept.Contains).Append(kept.Contains("PRIVATE KEY", StringComparison.Ordinal) ? "a key" : null).OfType<string>(), Is.Empty);

@@ -79,7 +79,7 @@ internal sealed class MomentWatchTests : IAsyncDisposable
         var scenario = new Scenario("until", "Does it hit?", PaperCluster.Topology, null, steps, new Expectations());
         await RunAsync(steps);
         var logs = Directory.CreateTempSubdirectory("kafkachaos-logs-");
-        await File.WriteAllTextAsync(NodeLogs.PathOf(logs.FullName, logger), "2027-01-04T22:30:00.020Z INFO binding to port 2181\n");
+        await File.WriteAllTextAsync(LogFiles.PathOf(logs.FullName, logger), "2027-01-04T22:30:00.020Z INFO binding to port 2181\n");
 
         await new NodeLogs(_ => throw new NotSupportedException(), scenario.Topology, _cluster.Recorder)
             .RecordSignsAsync(logs.FullName, CancellationToken.None);

@@ -112,7 +112,7 @@ public sealed class DiedRunTests
         await using var platform = new PaperPlatform();
         platform.Logs = new() { ["kafka-a-1"] = "second\n", ["kafka-b-1"] = "first\nsecond\n", ["kafka-c-1"] = "first\nsecond\n" };
 
-        await DiedRun.KeepLogsAsync(_folder, platform.OutputsAsync, CancellationToken.None);
+        await DiedRun.KeepLogsAsync(_folder, platform.OutputsAsync, new(), CancellationToken.None);
 
         var texts = Directory.GetFiles(logs).Select(File.ReadAllText).ToList();
         Assert.That(texts, Has.Count.EqualTo(3).And.All.EqualTo("first\nsecond\n"));

@@ -102,7 +102,7 @@ internal sealed class ComposeKeyTests
 
         var project = new ServiceProject(App, JsonSerializer.Deserialize<ComposeModel>(sent)!);
 
-        Assert.That(project.Secrets.Hide("opensesame"), Is.EqualTo(ServiceSecrets.Hidden));
+        Assert.That(project.Secrets.Hide("opensesame"), Is.EqualTo(KnownSecrets.Hidden));
         Assert.That(project.Changes, Has.One.StartsWith("Mounted read-only"));
     }
 }

@@ -29,7 +29,10 @@ internal sealed class HostConsentTests
             Assert.That(code, Is.EqualTo(ExitCode.Cancelled), output);
             Assert.That(output, Does.Contain("can reach your files and your network"));
             Assert.That(output, Does.Contain($"  {shown}  (in {folder.FullName})"));
-            Assert.That(folder.GetFileSystemInfos().Select(entry => entry.Name), Is.EqualTo(["app.yaml"]));
+
+            // A batch has said in its results that it didn't start.
+            string[] entries = answer.Length == 0 ? ["app.yaml"] : ["app.yaml", "runs"];
+            Assert.That(folder.GetFileSystemInfos().Select(entry => entry.Name), Is.EquivalentTo(entries));
         }
         finally
         {

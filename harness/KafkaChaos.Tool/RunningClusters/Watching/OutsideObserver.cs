@@ -17,11 +17,20 @@ internal sealed class OutsideObserver : IFurtherObserver
     public IEnumerable<string> AwayBrokers => _restarts?.Away ?? [];
 
     /// <summary>The same run on a cluster that runs already.</summary>
-    public static RunPlan Attach(RunPlan plan, RunningOptions cluster, Action<string> say) => plan with
+    public static RunPlan Attach(RunPlan plan, RunningOptions cluster, Action<string> say)
     {
-        Platform = new RunningPlatform(cluster, say),
-        CreateObserver = run => new OutsideObserver(run, hasSteps: plan.Scenario.Steps.Count > 0),
-    };
+        // The scenario that is run no longer has the section with the login.
+        foreach (var (name, value) in cluster.Access.Security)
+        {
+            plan.Read.Secrets.AddSetting(name, value);
+        }
+
+        return plan with
+        {
+            Platform = new RunningPlatform(cluster, say),
+            CreateObserver = run => new OutsideObserver(run, hasSteps: plan.Scenario.Steps.Count > 0),
+        };
+    }
 
     public IEnumerable<Task> Start(CancellationToken stop) =>
         _restarts is null ? [_topics.RunAsync(stop)] : [_topics.RunAsync(stop), _restarts.RunAsync(stop)];

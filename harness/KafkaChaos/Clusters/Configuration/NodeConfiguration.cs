@@ -66,13 +66,13 @@ internal sealed record NodeConfiguration(IReadOnlyDictionary<string, string> Fil
 
     /// <summary>Writes the files, and no secret, below a folder of this host, as they shall stand below <see cref="Folder"/>.</summary>
     /// <exception cref="IOException">The folder cannot be written.</exception>
-    public DirectoryInfo WriteTo(string folder)
+    public DirectoryInfo WriteTo(string folder, KnownSecrets secrets)
     {
         foreach (var (path, text) in Files)
         {
             var file = Path.Combine(folder, Path.GetRelativePath(Folder, path));
             Directory.CreateDirectory(Path.GetDirectoryName(file)!);
-            File.WriteAllText(file, text);
+            File.WriteAllText(file, secrets.Hide(text));
         }
 
         return new DirectoryInfo(folder);

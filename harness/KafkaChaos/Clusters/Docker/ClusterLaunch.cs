@@ -47,6 +47,9 @@ internal sealed class ClusterLaunch
     /// <summary>Gets a copy of each node's configuration.</summary>
     public required string Folder { get; init; }
 
+    /// <summary>They are left out of those copies.</summary>
+    public KnownSecrets Secrets { get; init; } = new();
+
     /// <exception cref="EnvironmentException">The engine refused a container.</exception>
     public async Task<Cluster> RunAsync(CancellationToken token)
     {
@@ -90,7 +93,7 @@ internal sealed class ClusterLaunch
         var place = await StartSandboxAsync(node, image, token);
         await after;
         token.ThrowIfCancellationRequested();
-        place.Configuration(image).WriteTo(Path.Combine(Folder, node.Name));
+        place.Configuration(image).WriteTo(Path.Combine(Folder, node.Name), Secrets);
         if (node.IsSpare)
         {
             return NodeAt(place, image, container: null);
@@ -139,7 +142,7 @@ internal sealed class ClusterLaunch
             // The run's folder shows each file that a runbook has made.
             if (_topology.FollowsUpgradeRunbook)
             {
-                next.Configuration(other).WriteTo(Path.Combine(Folder, place.Node.Name, number == 1 ? "" : $"{number}"));
+                next.Configuration(other).WriteTo(Path.Combine(Folder, place.Node.Name, number == 1 ? "" : $"{number}"), Secrets);
             }
 
             return next.Container(other, number);

@@ -61,7 +61,7 @@ internal sealed class DockerPlatform(DockerRun docker, IReadOnlyList<ILaunchHook
         EngineFailure.ReportAsync<ICluster>(async () =>
         {
             // 3. Start the watcher.
-            await StartWatcherAsync(files.WatcherLog, token);
+            await StartWatcherAsync(files.WatcherLog, recorder.Secrets, token);
 
             // 4. Launch.
             var plan = new LaunchPlan(scenario.Topology);
@@ -174,11 +174,12 @@ internal sealed class DockerPlatform(DockerRun docker, IReadOnlyList<ILaunchHook
         }
     }
 
-    private async Task StartWatcherAsync(string log, CancellationToken token)
+    private async Task StartWatcherAsync(string log, KnownSecrets secrets, CancellationToken token)
     {
         if (docker.Options.Watcher is { } command)
         {
             _watcher = RunWatcher.Start(command, docker.Engine.Endpoint, docker.Identity, docker.Lock, log);
+            await _watcher.TellAsync(secrets);
         }
 
         if (docker.Hosts.Elsewhere.Count > 0)
@@ -201,6 +202,7 @@ internal sealed class DockerPlatform(DockerRun docker, IReadOnlyList<ILaunchHook
                 Images = docker.Images,
                 Disks = disks,
                 Folder = folder,
+                Secrets = recorder.Secrets,
             };
             _cluster = await launch.RunAsync(token);
             _cluster.Clients = new(docker.Engine, scenario, docker.Identity, docker.Lock, docker.ClientImages);

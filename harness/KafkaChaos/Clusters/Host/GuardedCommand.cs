@@ -30,7 +30,7 @@ internal sealed class GuardedCommand : IDisposable
         };
         foreach (var (name, value) in command.Variables)
         {
-            start.Environment[name] = ServiceSecrets.Expand(value);
+            start.Environment[name] = VariableReferences.Expand(value);
         }
 
         _guard = new(guard, start, GuardOrder.Kill);

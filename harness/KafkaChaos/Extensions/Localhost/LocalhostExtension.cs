@@ -1,5 +1,6 @@
 using KafkaChaos.Clusters;
 using KafkaChaos.Extensions.Services;
+using KafkaChaos.Model;
 using KafkaChaos.Runs;
 
 namespace KafkaChaos.Extensions.Localhost;
@@ -10,6 +11,8 @@ internal sealed class LocalhostExtension(LocalhostCluster localhost) : IRunExten
     private readonly ComposeProject? _stack = localhost.Stack is { Started.Count: > 0 } stack ? stack : null;
     private ServiceLaunch? _launch;
     private StackContainers? _containers;
+
+    public KnownSecrets? Secrets => localhost.Stack?.Secrets;
 
     // The agent's image has the program that answers where the services expect Kafka.
     public Task GetImagesAsync(DockerRun docker, CancellationToken cancellationToken) =>

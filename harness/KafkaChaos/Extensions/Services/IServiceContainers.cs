@@ -12,7 +12,7 @@ internal sealed record InputAddress(string Container, string Host, int? Port = n
 /// <summary>The containers of a team's service, and of those that it depends on, each by its name.</summary>
 internal interface IServiceContainers
 {
-    ServiceSecrets Secrets { get; }
+    KnownSecrets Secrets { get; }
 
     /// <summary>The address at which Kafka has waited in vain for the service; null if it came, or if that is unknown.</summary>
     string? UnusedKafka => null;

@@ -21,6 +21,8 @@ internal sealed class ServiceExtension(Scenario scenario, TeamService service, S
 
     private ServiceSteps Steps => _load!.Steps!;
 
+    public KnownSecrets? Secrets => _project?.Secrets;
+
     public async Task ReserveAsync(CancellationToken cancellationToken)
     {
         _project = await ServiceProject.ReadAsync(service, cancellationToken);

@@ -78,7 +78,7 @@ internal sealed class RequestedSteps(OrderedSteps steps, StepLog log, RunStage s
         }
 
         // The scenario is saved first, because it must have every step of the history if this program dies.
-        stage.Folder.Rewrite(log.Add(next, nodes, after));
+        stage.Folder.Keep(log.Add(next, nodes, after), recorder.Secrets);
         recorder.Recorded += log.Follow;
         try
         {

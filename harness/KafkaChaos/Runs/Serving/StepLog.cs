@@ -41,7 +41,7 @@ internal sealed class StepLog(ScenarioDraft draft)
 
     public int Count => _steps.Count;
 
-    public string ScenarioText => draft.With(_steps).Text;
+    public string ScenarioText => new StoredScenario(new()).Of(draft.With(_steps).Text);
 
     public IReadOnlyList<OpenStep> Open => WithLedger(faults => faults.Open
         .GroupBy(fault => fault.Action, Describe)

@@ -36,7 +36,7 @@ internal static class ClientProgramFields
     private static readonly Field<IReadOnlyList<Named<string>>> Environment = new(
         "env",
         new NamedReader<string>("values", Words.Matching("a name such as BROKERS", VariablePattern), Words.Text("a value")),
-        "With image, its environment variables.");
+        "With image, its environment variables. ${NAME} takes a value from KafkaChaos's environment.");
 
     private static readonly Field<string> Zone = new(
         "zone", Words.PlaceName, "The zone whose faults and latencies reach the client. Default: outside all zones.");

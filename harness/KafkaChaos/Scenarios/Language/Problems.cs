@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using KafkaChaos.Model;
 
 namespace KafkaChaos.Scenarios;
 
@@ -26,7 +27,7 @@ internal sealed class Problems
     internal void Add(Problem problem) => found.Add(problem with
     {
         Key = WithoutPassword(problem.Key),
-        Given = problem.Given is null ? null : WithoutPassword(problem.Given),
+        Given = problem.Given is null || IsOfSecret(problem) ? null : KnownSecrets.HideOwn(WithoutPassword(problem.Given)),
     });
 
     internal void Error(Position at, string key, string message, string? given = null, IEnumerable<string>? allowed = null) =>
@@ -38,6 +39,10 @@ internal sealed class Problems
 
     internal void Warning(Position at, string key, string message) =>
         found.Add(new Problem(at.File, at.Line, at.Column, key, message, null, [], Severity.Warning));
+
+    // Where the key itself is the mistake, it is what was given.
+    private static bool IsOfSecret(Problem problem) =>
+        SecretPatterns.IsSecretSetting(problem.Key) && !problem.Key.EndsWith(problem.Given!, StringComparison.Ordinal);
 
     private static string WithoutPassword(string text) => Password.Replace(text, "$1...");
 

@@ -10,6 +10,8 @@ internal sealed class Reading(string file)
 
     internal Problems Problems { get; } = new();
 
+    internal ScenarioSecrets Secrets { get; } = new();
+
     /// <summary>Whether nothing will be launched, so that places without nodes are right.</summary>
     internal bool OnlyPlanned { get; set; }
 

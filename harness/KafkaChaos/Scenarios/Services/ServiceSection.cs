@@ -33,31 +33,10 @@ internal static class ServiceSection
         (ValueOf(service, ServiceReader.HostCommandKey) ?? ValueOf(service, ServiceReader.SetUpKey)) is not null
         || ValueOf(service, ServiceReader.OutputContainerKey) is YamlScalar { Value: TeamService.Localhost };
 
-    /// <summary>The text that a run folder gets.</summary>
-    public static string WithoutSecrets(ReadResult read)
-    {
-        if (read.Scenario?.Service is null)
-        {
-            return read.Text;
-        }
-
-        var root = Map(YamlDocument.Parse(read.Text, "", new Problems()));
-        return YamlText.Of(Set(root, ServiceReader.Key, service => Change(service!, "", Hide)));
-
-        static string Hide(string key, string value)
-        {
-            var secrets = new ServiceSecrets();
-            // A record's key is no secret.
-            secrets.AddSetting(key, key == "key" ? "" : value);
-            var hidden = secrets.Hide(value);
-            return InputIds.AreIn(value) && !InputIds.AreIn(hidden) ? hidden + InputIds.Placeholder : hidden;
-        }
-    }
-
     private static YamlMap WithFullPaths(YamlMap service, string key, YamlNode paths, Reading reading)
     {
         var isFolder = key == ServiceReader.FolderKey;
-        return Set(service, key, _ => Change(paths, "", (_, path) => FullPath(path)));
+        return Set(service, key, _ => Change(paths, FullPath));
 
         string FullPath(string path)
         {
@@ -77,14 +56,10 @@ internal static class ServiceSection
         }
     }
 
-    private static YamlNode Change(YamlNode node, string key, Func<string, string, string> change) => node switch
+    private static YamlNode Change(YamlNode node, Func<string, string> change) => node switch
     {
-        YamlMap map => map with
-        {
-            Entries = [.. map.Entries.Select(entry => entry with { Value = Change(entry.Value, entry.Key.Value, change) })],
-        },
-        YamlList list => list with { Items = [.. list.Items.Select(item => Change(item, key, change))] },
-        YamlScalar { IsNothing: false } text => text with { Value = change(key, text.Value) },
+        YamlList list => list with { Items = [.. list.Items.Select(item => Change(item, change))] },
+        YamlScalar { IsNothing: false } text => text with { Value = change(text.Value) },
         _ => node,
     };
 }

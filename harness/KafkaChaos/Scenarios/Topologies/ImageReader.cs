@@ -70,7 +70,7 @@ internal sealed class ImageReader() : EitherReader<ImageChoice>(Flavour, Name, D
             "env",
             new NamedReader<string>(
                 "values", Words.Matching("a name such as JAVA_TOOL_OPTIONS", VariablePattern), Words.Text("a value")),
-            "Environment variables for its containers.");
+            "Environment variables for its containers. ${NAME} takes a value from KafkaChaos's environment.");
 
         internal override IReadOnlyList<Field> Fields => [_name, _java, _jars, _environment];
 

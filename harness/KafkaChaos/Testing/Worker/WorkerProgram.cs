@@ -41,7 +41,7 @@ internal static class WorkerProgram
     {
         var folder = Path.GetDirectoryName(log)!;
         var isClean = await RunWatcher.WatchAsync(
-            run, lockFile, log, (outputs, token) => DiedRun.KeepLogsAsync(folder, outputs, token));
+            run, lockFile, log, (outputs, secrets, token) => DiedRun.KeepLogsAsync(folder, outputs, secrets, token));
         await DiedRun.ReportAsync(folder);
         return isClean ? ExitCode.Passed : ExitCode.Environment;
     }

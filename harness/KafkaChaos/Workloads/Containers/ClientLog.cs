@@ -19,13 +19,16 @@ internal sealed class ClientLog : IDisposable
     private static readonly string[] Noise = ["at ", "... ", "File \"", "^", "log4j:WARN", "SLF4J", "Node.js v"];
 
     private readonly StreamWriter _file;
+    private readonly KnownSecrets _secrets;
     private readonly Queue<string> _last = [];
     private long _length;
 
     /// <param name="folder">The run's folder of logs.</param>
     /// <param name="client">Names the file.</param>
-    public ClientLog(string folder, string client)
+    /// <param name="secrets">They are hidden in all lines.</param>
+    public ClientLog(string folder, string client, KnownSecrets secrets)
     {
+        _secrets = secrets;
         var path = Path.Combine(folder, "clients", $"{client}.log");
         Directory.CreateDirectory(Path.GetDirectoryName(path)!);
         _file = new StreamWriter(path, append: true);
@@ -50,6 +53,7 @@ internal sealed class ClientLog : IDisposable
     public void Add(string line, bool isMessage)
     {
         _length += line.Length + StampLength;
+        line = _secrets.Hide(line);
         _file.WriteLine($"{DateTime.UtcNow.ToString("O", CultureInfo.InvariantCulture)} {line}");
         var text = line.Trim();
         if (!isMessage || text.Length == 0 || Noise.Any(start => text.StartsWith(start, StringComparison.Ordinal)))

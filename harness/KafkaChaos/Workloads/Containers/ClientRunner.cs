@@ -16,7 +16,7 @@ internal sealed class ClientRunner(ClientStage stage, string name, ClientProgram
     // A client that never connected would only wait for its own timeouts.
     private static readonly TimeSpan ShortGracePeriod = TimeSpan.FromSeconds(5);
 
-    private readonly ClientLog _log = new(stage.Logs, name);
+    private readonly ClientLog _log = new(stage.Logs, name, stage.Recorder.Secrets);
     private readonly List<IClientReports> _sessions = [];
     private volatile ClientProcess? _process;
     private volatile string? _failure;

@@ -120,12 +120,12 @@ internal sealed class ServiceScenarioTests
         var keys = "input: { url: 'http://app/?token=sesame', headers: { Authorization: Bearer sesame } }, output: out, "
             + "env: { DB_PASSWORD: sesame, JSON: '{\"password\": \"sesame\"}', DB: 'postgres://app:sesame@db/x' }";
 
-        var stored = ServiceSection.WithoutSecrets(Read(keys, ""));
+        var stored = new StoredScenario(new()).Of(Read(keys, "").Text);
 
         Assert.That(stored, Does.Not.Contain("sesame"));
         Assert.That(
             ScenarioReader.ReadText(stored, "scenario.yaml").Required.Service!.Environment["DB"],
-            Is.EqualTo("postgres://app:***@db/x"));
+            Is.EqualTo("postgres://app:${KAFKACHAOS_SECRET_URL}@db/x"));
     }
 
     [TestCase("{\"id\":{id}}", 1)]

@@ -1,5 +1,7 @@
 using System.Runtime.InteropServices;
+using System.Text.Json;
 using KafkaChaos.Clusters;
+using KafkaChaos.Model;
 
 namespace KafkaChaos.Runs;
 
@@ -16,7 +18,8 @@ public sealed class RunWatcher : IAsyncDisposable
 
     private RunWatcher(WatcherProcess process) => _process = process;
 
-    internal delegate Task KeepLogs(Func<CancellationToken, Task<IReadOnlyList<INodeOutput>>> outputs, CancellationToken token);
+    internal delegate Task KeepLogs(
+        Func<CancellationToken, Task<IReadOnlyList<INodeOutput>>> outputs, KnownSecrets secrets, CancellationToken token);
 
     /// <param name="command">Program and arguments that end in a call of <see cref="WatchAsync"/>.</param>
     /// <param name="run">The run to watch.</param>
@@ -37,10 +40,15 @@ public sealed class RunWatcher : IAsyncDisposable
         }));
     }
 
+    /// <summary>Tells it what to leave out of the logs. That goes through the pipe, because others can read arguments.</summary>
+    internal Task TellAsync(KnownSecrets secrets) => secrets.IsEmpty
+        ? Task.CompletedTask
+        : _process.Process.StandardInput.WriteLineAsync(JsonSerializer.Serialize(secrets.Content));
+
     /// <summary>The watcher's own life: waits for the owner's end, then removes what is left of the run.</summary>
     /// <returns>Whether nothing remains.</returns>
     public static Task<bool> WatchAsync(string run, string lockFile, string log) =>
-        WatchAsync(run, lockFile, log, (_, _) => Task.CompletedTask);
+        WatchAsync(run, lockFile, log, (_, _, _) => Task.CompletedTask);
 
     /// <param name="keepLogsAsync">Gets a search for what the nodes printed, before they are removed.</param>
     internal static async Task<bool> WatchAsync(string run, string lockFile, string log, KeepLogs keepLogsAsync)
@@ -48,14 +56,15 @@ public sealed class RunWatcher : IAsyncDisposable
         // Deaf to the owner's signals, too: what ends the owner must not end its watcher.
         Signals.LeaveSession();
         var deaf = Deaf.Select(signal => PosixSignalRegistration.Create(signal, context => context.Cancel = true)).ToList();
-        if (await Console.In.ReadToEndAsync() is { } said && said.Trim() == WatcherProcess.Done)
+        var said = (await Console.In.ReadToEndAsync()).Split('\n', StringSplitOptions.TrimEntries);
+        if (said.Contains(WatcherProcess.Done))
         {
             return true;
         }
 
         var endpoint = await DockerEndpoint.FindAsync(CancellationToken.None);
         using var engine = await DockerEngine.ConnectAnywhereAsync(endpoint, CancellationToken.None);
-        var logFailure = await TryKeepLogsAsync(engine, run, keepLogsAsync);
+        var logFailure = await TryKeepLogsAsync(engine, run, said[0], keepLogsAsync);
         var left = await new Cleaner(engine).RemoveAsync(run, ownerDied: true, CancellationToken.None);
         RunLock.Forget(lockFile);
         var removal = left.Count == 0 ? $": everything of run {run} was removed" : $"; not removed: {string.Join(", ", left)}";
@@ -72,13 +81,15 @@ public sealed class RunWatcher : IAsyncDisposable
     public ValueTask DisposeAsync() => _process.DisposeAsync();
 
     /// <returns>Why they could not be kept; null if they were.</returns>
-    private static async Task<string?> TryKeepLogsAsync(DockerEngine engine, string run, KeepLogs keepLogsAsync)
+    private static async Task<string?> TryKeepLogsAsync(DockerEngine engine, string run, string told, KeepLogs keepLogsAsync)
     {
         using var limit = new CancellationTokenSource(LogsTimeout);
         var others = new List<DockerEngine>();
         try
         {
-            await keepLogsAsync(FindOutputsAsync, limit.Token);
+            var secrets = new KnownSecrets();
+            secrets.Add(told.Length == 0 ? new([], []) : JsonSerializer.Deserialize<SecretList>(told)!);
+            await keepLogsAsync(FindOutputsAsync, secrets, limit.Token);
             return null;
         }
         catch (Exception problem)

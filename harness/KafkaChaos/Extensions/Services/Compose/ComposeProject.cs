@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
 using KafkaChaos.Clusters;
 using KafkaChaos.Model;
 
@@ -40,7 +41,7 @@ internal abstract class ComposeProject(ComposeModel model, IReadOnlyList<string>
 
     public PublishedPorts Ports => new(this);
 
-    public ServiceSecrets Secrets { get; } = new();
+    public KnownSecrets Secrets { get; } = new();
 
     /// <summary>Those of the replaced brokers; null until the importer has read them.</summary>
     public ClientLogins? Logins { get; private set; }
@@ -69,7 +70,7 @@ internal abstract class ComposeProject(ComposeModel model, IReadOnlyList<string>
     public void DescribeBrokers(ILookup<string, (string Name, string Value)> settings, ClientLogins logins)
     {
         (_brokerSettings, Logins) = (settings, logins);
-        Secrets.Add(string.Join('\n', logins.Passwords));
+        Secrets.Add("password", string.Join('\n', logins.Passwords));
     }
 
     public IEnumerable<(string Name, string Value)> SettingsOf(ComposeEntry broker) =>
@@ -112,13 +113,31 @@ internal abstract class ComposeProject(ComposeModel model, IReadOnlyList<string>
         RequireDockerfiles();
         ServiceRisks.Require(this);
         _changes.AddRange(allowed.Contains(ServiceConsent.HostFolders) ? [] : HostMounts.Protect(Started, Paths));
-        Secrets.AddSettings(Started.SelectMany(entry => entry.Settings));
-        Secrets.AddSettings(Builds.SelectMany(entry => ComposeEntry.Pairs(entry.Map("build")["args"])));
-        foreach (var secret in Started.SelectMany(entry => entry.Items("secrets")))
-        {
-            Secrets.Add(model.Secrets.GetValueOrDefault($"{secret["source"]}", ""));
-        }
+        LearnSecrets();
     }
+
+    // Commands on the host reach services that only the team starts, so the passwords of all count.
+    private void LearnSecrets()
+    {
+        var settings = All.SelectMany(entry => entry.Settings).ToList();
+        Secrets.AddVariables(settings);
+        Secrets.AddVariables(All.SelectMany(entry => ComposeEntry.Pairs(entry.Map("build")["args"])));
+        foreach (var entry in All)
+        {
+            Secrets.AddText(entry.Name, entry.CommandLine);
+        }
+
+        foreach (var (name, value) in model.Secrets)
+        {
+            Secrets.Add(name, value);
+        }
+
+        // A database's password is often the name of its user, which commands and logs need.
+        var users = settings.Where(setting => UserOrDatabase.IsMatch(setting.Name)).Select(setting => setting.Value);
+        Secrets.Keep(All.SelectMany(entry => entry.HostNames).Concat(users));
+    }
+
+    private static Regex UserOrDatabase => field ??= new(@"(^|[_-])(user|username|db|database)$", RegexOptions.IgnoreCase);
 
     private void RequireDockerfiles()
     {

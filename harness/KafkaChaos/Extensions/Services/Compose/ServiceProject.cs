@@ -1,3 +1,4 @@
+using System.Collections;
 using System.Text.Json.Nodes;
 using KafkaChaos.Clusters;
 using KafkaChaos.Model;
@@ -46,11 +47,11 @@ internal sealed class ServiceProject : ComposeProject
         TopicJobs = [.. Started.Except([Main, InputOwner]).Where(Roles.IsTopicJob)];
         RequireFreeInputPort();
         Prepare();
-        Secrets.AddSetting("", $"{service.Input.Url} {service.Input.Value} {service.OutputCommand} {service.SetUp}");
-        Secrets.AddSettings(Main.Settings);
-        foreach (var (name, value) in service.Input.Headers)
+        if (service.UsesHost)
         {
-            Secrets.AddSetting(name, ServiceSecrets.Expand(value));
+            // Its commands inherit them, and may print them.
+            var inherited = Environment.GetEnvironmentVariables().Cast<DictionaryEntry>();
+            Secrets.AddVariables(inherited.Select(variable => ($"{variable.Key}", $"{variable.Value}")));
         }
 
         bool Needs(ComposeEntry user, ComposeEntry other) => !servers.Contains(other) && !unwanted.Contains(other) && Uses(user, other);
@@ -178,7 +179,7 @@ internal sealed class ServiceProject : ComposeProject
     {
         foreach (var (name, value) in Service.Environment)
         {
-            (Main.Definition["environment"] ??= new JsonObject())[name] = ComposeEntry.Escape(ServiceSecrets.Expand(value));
+            (Main.Definition["environment"] ??= new JsonObject())[name] = ComposeEntry.Escape(VariableReferences.Expand(value));
         }
 
         // Without a terminal, Python keeps lines back. A kill would lose them, and their inputs would count as lost.

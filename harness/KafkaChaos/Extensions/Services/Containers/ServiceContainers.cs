@@ -44,7 +44,7 @@ internal sealed class ServiceContainers : IServiceContainers
         _readiness = new(engine, launch, project.Service.Input.ReadyAfter);
     }
 
-    public ServiceSecrets Secrets => _project.Secrets;
+    public KnownSecrets Secrets => _project.Secrets;
 
     public bool HasTopicJobs => _project.TopicJobs.Count > 0;
 

@@ -8,7 +8,7 @@ namespace KafkaChaos.Extensions.Services;
 /// <summary>What a command on the host has printed, in bounded memory.</summary>
 /// <param name="secrets">They are hidden in all that is shown or kept.</param>
 /// <param name="isOutput">Whether the run looks for its inputs here, and so must get every line.</param>
-internal sealed class HostLog(ServiceSecrets secrets, bool isOutput = false)
+internal sealed class HostLog(KnownSecrets secrets, bool isOutput = false)
 {
     private const int MaxCharacters = 16 * 1024 * 1024;
 

@@ -20,7 +20,7 @@ internal sealed class HostedService(
     private readonly HostSetUp? _setUp = project.Service.SetUp is null ? null : new(project);
     private LoopbackListener? _inputRelay;
 
-    public ServiceSecrets Secrets => project.Secrets;
+    public KnownSecrets Secrets => project.Secrets;
 
     public bool HasTopicJobs => containers.HasTopicJobs;
 

@@ -1,0 +1,110 @@
+using KafkaChaos.Model;
+using NUnit.Framework;
+
+namespace KafkaChaos.Tests.Secrets;
+
+internal sealed class KnownSecretsTests
+{
+    private static IEnumerable<string> PasswordsOfKafka =>
+        SettingTable.Brokers.Names.Where(name => SettingTable.Brokers.Find(name)!.IsPassword);
+
+    [TestCase("true --password ¤", "x")]
+    [TestCase("true --password ¤ --verbose", "se&sa#me")]
+    [TestCase("tool --db-password='¤'", "open sesame")]
+    [TestCase("tool --api-key \"¤\"", "it's;here")]
+    [TestCase("keytool -list -storepass ¤", "changeit")]
+    [TestCase("java -Djavax.net.ssl.keyStorePassword=¤ -jar app.jar", "sesame")]
+    [TestCase("PGPASSWORD=¤ psql -p 5432 -c 'select 1'", "sesame")]
+    [TestCase("psql postgres://app:¤@db:5432/shop", "se@same")]
+    [TestCase("mysql -h db -uroot -p¤ shop", "sesame")]
+    [TestCase("sshpass -p ¤ ssh -p 2222 host", "sesame")]
+    [TestCase("ipmitool -H bmc -U admin -P ¤ power off", "sesame")]
+    [TestCase("redis-cli -h cache -a ¤ keys '*'", "sesame")]
+    [TestCase("mongosh -u app -p ¤ shop", "sesame")]
+    [TestCase("curl -s -u admin:¤ http://bmc/off", "sesame")]
+    [TestCase("curl -H 'Authorization: Basic ¤' http://app", "c2VzYW1l")]
+    [TestCase("curl -H 'X-Api-Key: ¤' http://app", "sesame")]
+    [TestCase("curl 'http://app/?page=1&key=¤&size=2'", "sesame")]
+    [TestCase("ssh host 'echo ¤ | sudo -S systemctl stop kafka'", "sesame")]
+    [TestCase("ansible host -e ansible_become_pass=¤ -m service", "sesame")]
+    [TestCase("psql -c \"create user app password '¤'\"", "sesame")]
+    [TestCase("Server=db;User Id=sa;Password=¤;Encrypt=false", "sesame")]
+    [TestCase("{\"user\": \"ann\", \"password\": \"¤\"}", "open sesame")]
+    [TestCase("a.PlainLoginModule required username=\"ann\" user_ann=\"¤\";", "sesame")]
+    [TestCase("app\f--password\f¤\f--port\f80", "open sesame")]
+    [TestCase("app\f--token=¤\f--port\f80", "open sesame")]
+    public void Command_WithASecret_LosesOnlyThat(string command, string secret) => Assert.That(
+        KnownSecrets.HideOwn(command.Replace("¤", secret, StringComparison.Ordinal)),
+        Is.EqualTo(command.Replace("¤", KnownSecrets.Hidden, StringComparison.Ordinal)));
+
+    [TestCase("ssh -p 2222 {host} sudo systemctl stop {service}")]
+    [TestCase("mkdir -p /var/lib/kafka && docker compose -p shop up")]
+    [TestCase("docker run -u 1000:1000 image")]
+    [TestCase("sshpass -f /run/password ssh -p 22 {host} stop")]
+    [TestCase("sshpass -p ${SSH_PASSWORD} ssh {host} stop")]
+    [TestCase("mysql -p\"$MYSQL_PASSWORD\" shop")]
+    [TestCase("tool --password \"$(cat /run/password)\" --password-file /run/password")]
+    [TestCase("ansible --ask-become-pass {host} -m service")]
+    [TestCase("kafka-console-producer --property parse.key=true --key=/etc/client.pem")]
+    [TestCase("kubectl delete secret old --token ${TOKEN}")]
+    [TestCase("{\"key\": \"order\", \"token\": \"{uuid}\"}")]
+    [TestCase("${file:/etc/kafka/secrets.properties:password}")]
+    public void Command_WithoutASecret_Stays(string command) => Assert.That(SecretPatterns.In(command), Is.Empty);
+
+    [TestCaseSource(nameof(PasswordsOfKafka))]
+    [TestCase("listener.name.internal.scram-sha-512.sasl.jaas.config")]
+    [TestCase("ssl.quorum.keyStore.password")]
+    [TestCase("DigestAuthenticationProvider.superDigest")]
+    [TestCase("SASLAuthenticationProvider.superPassword")]
+    [TestCase("ssl.key.pem")]
+    [TestCase("rsm.config.storage.aws.secret.access.key")]
+    [TestCase("ldap.java.naming.security.credentials")]
+    public void Setting_ThatIsAPassword_IsASecret(string name) => Assert.That(SecretPatterns.IsSecretSetting(name), Is.True);
+
+    // A stored scenario lacks secrets, so a check could not read such a setting there.
+    [Test]
+    public void Settings_ThatKafkaShows_AreNoSecrets()
+    {
+        var shown = SettingTable.Brokers.Names.Except(PasswordsOfKafka).Concat(SettingTable.Topics.Names);
+
+        Assert.That(shown.Where(SecretPatterns.IsSecretSetting), Is.Empty);
+    }
+
+    [Test]
+    public void Settings_OfZooKeeper_AreSecretsOnlyIfTheyArePasswords() => Assert.That(
+        ZooKeeperKeys.Table.Names.Where(SecretPatterns.IsSecretSetting), Is.Not.Empty.And.All.Match("[pP]assword$|superDigest$"));
+
+    [TestCase("VENDOR_TOKEN", "sesame", true)]
+    [TestCase("DB_PW", "sesame", true)]
+    [TestCase("ConnectionStrings__Password", "sesame", true)]
+    [TestCase("Authorization", "sesame", true)]
+    [TestCase("VENDOR", "AKIAx7Qm2Lp9Rt4Vw8Yz3Bc6", true)]
+    [TestCase("AUTH_URL", "http://auth:8080", false)]
+    [TestCase("DB_PASSWORD_FILE", "/run/secrets/db", false)]
+    [TestCase("TOKEN_TTL", "3600", false)]
+    [TestCase("PATH", "/usr/bin", false)]
+    [TestCase("PWD", "/home/ann", false)]
+    public void Variable_ByItsNameOrItsValue_IsASecretOrNot(string name, string value, bool isSecret)
+    {
+        var secrets = new KnownSecrets();
+        secrets.AddVariable(name, value);
+
+        Assert.That(secrets.Hide($"got {value}"), Is.EqualTo($"got {(isSecret ? "***" : value)}"));
+    }
+
+    [TestCase("orders", "orders-eu/0 orders db.password=orders", "orders-eu/0 orders db.password=***")]
+    [TestCase("test", "the latest test", "the latest ***")]
+    [TestCase("1234", "offset 51234, pin 1234", "offset 51234, pin ***")]
+    [TestCase("a", "zone a, db.password=a", "zone a, db.password=***")]
+    [TestCase("orders-pw-1", "orders, and xorders-pw-1x", "orders, and x***x")]
+    [TestCase("a\\b\"c d", "a\\\\b\"c d, a\\\\b\\\"c d, a%5Cb%22c%20d", "***, ***, ***")]
+    [TestCase("line one\nline two", "saw line two", "saw ***")]
+    public void Password_InOtherText_IsHiddenButNamesStay(string password, string text, string hidden)
+    {
+        var secrets = new KnownSecrets();
+        secrets.AddSetting("db.password", password);
+        secrets.Keep(["orders", "orders-eu"]);
+
+        Assert.That(secrets.Hide(text), Is.EqualTo(hidden));
+    }
+}
