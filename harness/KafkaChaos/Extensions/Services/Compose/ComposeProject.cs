@@ -46,9 +46,6 @@ internal abstract class ComposeProject(ComposeModel model, IReadOnlyList<string>
     /// <summary>Those of the replaced brokers; null until the importer has read them.</summary>
     public ClientLogins? Logins { get; private set; }
 
-    /// <summary>Whether the port of a listener with SASL refuses clients without a login.</summary>
-    public bool RequiresLogin { get; set; }
-
     /// <summary>What it is made from, for messages.</summary>
     public virtual string Source => string.Join(", ", files);
 
