@@ -48,7 +48,8 @@ internal sealed class StoredScenarioTests
 
         Assert.That(
             () => Runnable.RequireWithSteps(read),
-            Throws.TypeOf<EnvironmentException>().With.Message.Contains("no variable KAFKACHAOS_SECRET_HOST_COMMAND, KAFKACHAOS_SECRET_SET_UP"));
+            Throws.TypeOf<EnvironmentException>()
+                .With.Message.Contains("no variable KAFKACHAOS_SECRET_HOST_COMMAND, KAFKACHAOS_SECRET_SET_UP"));
     }
 
     [Test]
