@@ -17,7 +17,8 @@ internal sealed class RunService : RunSubcommand
 
     private readonly Option<string?> _outage = new("--outage")
     {
-        Description = $"How long its output is down in the fifth failure, 21s to 1h. [default: {ServiceScenarios.DefaultOutage}]",
+        Description = "How long its output is down in the fifth failure, 21s to 1h. "
+            + $"[default: {LongOutage.Default.Time}, or more if its settings have a longer delivery timeout]",
         HelpName = "time",
     };
 
@@ -58,7 +59,7 @@ internal sealed class RunService : RunSubcommand
             : null;
         var scenarios = new ServiceScenarios(replacement?.Apply(layout) ?? layout, section, project)
         {
-            LongOutage = ReadOutage(run.Parsed),
+            LongOutage = run.Parsed.GetValue(_outage) is { } time ? ReadOutage(time) : LongOutage.Of(project),
         };
         var (files, input) = Read(scenarios, folder);
         var plan = run.PlanLaidOut(Name, input);
@@ -67,7 +68,8 @@ internal sealed class RunService : RunSubcommand
         if (UserEnvironment.IsHere)
         {
             var notes = (replacement?.Notes ?? []).Concat(Warnings(service).Select(warning => $"warning: {warning}"));
-            foreach (var line in new ServiceOverview(project, scenarios.IsKillPlain).Lines().Concat(notes))
+            var overview = new ServiceOverview(project, scenarios.IsKillPlain ? null : scenarios.LongOutage);
+            foreach (var line in overview.Lines().Concat(notes))
             {
                 await Console.Error.WriteLineAsync(Printable.Line(line));
             }
@@ -128,12 +130,11 @@ internal sealed class RunService : RunSubcommand
     private static TeamFile StoredFile(string path, string text) =>
         TeamFile.Renewable(path, text, "run service", UnmarkedFiles.OfStoredScenario);
 
-    private string ReadOutage(ParseResult parsed)
+    private LongOutage ReadOutage(string given)
     {
-        var given = parsed.GetValue(_outage) ?? ServiceScenarios.DefaultOutage;
         var time = Units.Duration.Read(YamlScalar.Of(given), "", new Reading(_outage.Name))?.Value;
-        return time > OutputCuts.Brief && time <= TimeSpan.FromHours(1)
-            ? given
+        return time > OutputCuts.Brief && time <= LongOutage.Longest
+            ? new(given, "as you asked")
             : throw Refusal($"give --outage a time over {Durations.WholeSeconds(OutputCuts.Brief)} and up to an hour, such as 310s or 6m");
     }
 

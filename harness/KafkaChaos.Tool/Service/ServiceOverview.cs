@@ -5,8 +5,8 @@ namespace KafkaChaos.Tool;
 
 /// <summary>Says what a run will do with a service and its Compose files.</summary>
 /// <param name="project">Of the service.</param>
-/// <param name="isKillPlain">Whether the third scenario has no outage.</param>
-internal sealed class ServiceOverview(ServiceProject project, bool isKillPlain)
+/// <param name="outage">That of the fifth scenario; null if no output can be blocked.</param>
+internal sealed class ServiceOverview(ServiceProject project, LongOutage? outage)
 {
     private readonly TeamService _service = project.Service;
     private readonly ProjectTopics _topics = ProjectTopics.Of(project);
@@ -21,8 +21,9 @@ internal sealed class ServiceOverview(ServiceProject project, bool isKillPlain)
             Line("Topics", Topics()),
             Line("Ports", _service.IsOutside || _service.UsesHost ? Ports() : null),
             Line("Output", Output()),
+            Line("Outage", outage is null ? null : $"{outage.Time} in long-outage, {outage.Reason}"),
             .. project.Changes,
-            isKillPlain ? "Nothing can block a log, so the third scenario is a kill without an outage, and there is no fifth." : null,
+            outage is null ? "Nothing can block a log, so the third scenario is a kill without an outage, and there is no fifth." : null,
             _topics.HasUnread ? "warning: a command of the file's broker creates topics that can't be read; move it into a job" : null,
         ];
         return lines.OfType<string>();

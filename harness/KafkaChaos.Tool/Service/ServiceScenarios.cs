@@ -10,9 +10,6 @@ internal sealed class ServiceScenarios
 {
     public const string Name = "service";
 
-    /// <summary>The Java producer gives a write up after 120 s.</summary>
-    public const string DefaultOutage = "130s";
-
     private const string WithoutSecurity = "The cluster ran without TLS, authentication and ACLs.";
     private const string WithMoreReplicas = "Topics with few replicas: if a job or the set-up creates any, the run adds more.";
     private const int MaxPartitions = 12;
@@ -49,7 +46,7 @@ internal sealed class ServiceScenarios
     }
 
     /// <summary>How long the outage lasts that the service must outlive.</summary>
-    public string LongOutage { get; init; } = DefaultOutage;
+    public LongOutage LongOutage { get; init; } = LongOutage.Default;
 
     /// <summary>Whether no output can be blocked, so that the third scenario only kills the service, and no fifth follows.</summary>
     public bool IsKillPlain => !WritesTopic && !WritesDatabase && _service.Input.Url is null;
@@ -179,7 +176,7 @@ internal sealed class ServiceScenarios
         var steps = needed.Select(cut => $$"""
             # {{cut.Reason}}
             - { after: 1s, {{cut.Outage}} }
-            - { after: {{LongOutage}}, heal: { {{cut.Heal}} } }
+            - { after: {{LongOutage.Time}}, heal: { {{cut.Heal}} } }
             # If it has exited meanwhile, it is started again.
             - { after: 0s, start: { service: {{name}}, wait: outputs } }
             """);

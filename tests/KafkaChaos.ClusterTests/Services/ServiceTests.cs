@@ -61,11 +61,20 @@ internal sealed class ServiceTests : ClusterTest
     [TestCase($"{Records} --env BUG=commits-early --env WAITS=True", "killed-in-outage", "service-lost", "committed offset")]
     [TestCase($"{Records} --env BUG=finishes-later --env RECORDS=2", "killed-in-outage", "service-lost", "committed offset")]
     [TestCase($"{Records} --env BUG=remembers-early --env RECORDS=2", "killed-in-outage", "service-lost", "committed offset")]
-    [TestCase($"{Records} --env BUG=skips --env GIVES_UP_SECONDS=120", "long-outage", "service-lost", "committed offset")]
+    [TestCase($"{Records} --env BUG=skips --env GIVES_UP_SECONDS=15 --outage 30s", "long-outage", "service-lost", "committed offset")]
     [TestCase("--service rsyslog --input parcels --output shipped --pause-at-most 25s",
         "killed-in-outage", "service-lost", "committed offset")]
     public async Task Service_WithAUsualBug_FailsTheCheckOfThatBug(string options, string scenario, string check, string why) =>
         AssertFails(await Service.JudgeAsync(scenario, 1, options), check, why);
+
+    [Test]
+    [OnlyWithAll]
+    public async Task Service_ThatDropsWritesAfterLibrdkafkasStockTimeout_FailsTheDefaultOutage()
+    {
+        var judgement = await Service.JudgeAsync("long-outage", 1, Records, PlantedService.PathOf("stock-retries.yml"));
+
+        AssertFails(judgement, "service-lost", "committed offset");
+    }
 
     [Test]
     [OnlyWithAll]

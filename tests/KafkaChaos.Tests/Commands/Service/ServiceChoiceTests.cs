@@ -80,7 +80,7 @@ internal sealed class ServiceChoiceTests
     {
         var project = new ServiceProject(OnHost with { OutputTopics = [] }, ModelOf(Infrastructure) with { Inactive = ["load"] });
 
-        Assert.That(new ServiceOverview(project, isKillPlain: false).Lines(), Is.EqualTo(
+        Assert.That(new ServiceOverview(project, LongOutage.Of(project)).Lines(), Is.EqualTo(
         [
             "Starts:   app (on your machine), db, cache, seed and the job topics",
             "Replaces: kafka, by the run's cluster",
@@ -89,6 +89,7 @@ internal sealed class ServiceChoiceTests
             "Topics:   those that the job creates, with as many replicas as the others",
             "Ports:    Kafka at localhost:19092, db at localhost:5433",
             "Output:   the log of app, because no output is named",
+            "Outage:   360s in long-outage, to outlast the default timeouts of librdkafka (300 s) and Java (120 s)",
         ]));
     }
 

@@ -70,7 +70,7 @@ internal sealed class ServiceScenarioTests
         Assert.That(read.Required.Steps.Count(OutputCuts.IsCut), Is.EqualTo(ofKafka));
         Assert.That(read.Required.Service!.Steps.Count(step => step.Fault == Fault.Isolate), Is.EqualTo(ofDatabase));
         Assert.That(read.Required.Service.Steps.Count(step => step.ResetsConnections), Is.EqualTo(ofDatabase));
-        Assert.That(OutputCuts.Outlived(read.Required), Is.EqualTo(TimeSpan.FromSeconds(130)));
+        Assert.That(OutputCuts.Outlived(read.Required), Is.EqualTo(TimeSpan.FromSeconds(360)));
         Assert.That(BatchInput.Choose([new("app-long-outage", read)], ["long-outage"], []), Has.Count.EqualTo(1));
     }
 
