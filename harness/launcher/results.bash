@@ -7,6 +7,7 @@ write_not_started() {
   local text='The suite has not started. The log of its job says why.'
   local policy="default-src 'none'; style-src 'unsafe-inline'; base-uri 'none'"
   mkdir -p -- "$1" || return
+  grep -qsF -e "$policy" -e 'Not started.' -- "$1/suite.html" || { set_aside "$1/junit.xml" && set_aside "$1/suite.html"; } || return
   printf '%s\n' '<testsuites tests="1" failures="0" errors="1">' '<testsuite name="suite" tests="1" failures="0" errors="1">' \
     "<testcase classname=\"suite\" name=\"run\"><error type=\"not started\" message=\"$text\"/></testcase>" \
     '</testsuite></testsuites>' >"$1/junit.xml"
@@ -14,6 +15,15 @@ write_not_started() {
     "<title>Not started.</title><h1>Not started.</h1><p>$text</p>" >"$1/suite.html"
   # Only our own pages have that policy.
   if [ -n "${2:-}" ] && grep -qsF -- "$policy" "$1/$2"; then cat -- "$1/suite.html" >"$1/$2"; fi
+}
+
+# set_aside <file>: one that no suite wrote must neither pass for its result nor be lost.
+set_aside() {
+  local aside=$1.old
+  [ -f "$1" ] || return 0
+  while [ -e "$aside" ]; do aside=$aside.old; done
+  mv -- "$1" "$aside" || return
+  echo "$1 is not from a suite; it is now $aside" || true
 }
 
 # mark_if_suite <arguments of the tool>...: one scenario has a folder of its own, and leaves a suite's results alone.
@@ -47,7 +57,7 @@ mark_if_suite() {
   [ -n "$runs" ] || return 0
   case $first in upgrade | move | spread | clients) page=$first.html ;; esac
   # The tool reports a folder that can't be written.
-  { write_not_started "$runs" "$page" && rm -f -- "$runs/shard-${shard%%/*}-of-${shard##*/}.json"; } 2>/dev/null || true
+  { write_not_started "$runs" "$page" && rm -f -- "$runs/shard-${shard%%/*}-of-${shard##*/}.json"; } >&2 2>/dev/null || true
   export KAFKACHAOS_NOT_STARTED=true
   # This doesn't happen once the tool has taken the launcher's place.
   trap 'echo "### Not started." 2>/dev/null >>"${GITHUB_STEP_SUMMARY:-/dev/null}" || true' EXIT

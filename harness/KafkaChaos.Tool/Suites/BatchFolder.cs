@@ -59,6 +59,7 @@ internal sealed class BatchFolder(string runs, Action<string> say)
         try
         {
             Directory.CreateDirectory(runs);
+            SetAsideOthersResults();
 
             // Deleting works on a full disk, too.
             var ownPages = OwnPages(name);
@@ -88,6 +89,28 @@ internal sealed class BatchFolder(string runs, Action<string> say)
         var run = new BatchRun(1, BatchOutcome.NotStarted, new RunSummary(NoResult, SeeTheLog, null), TimeSpan.Zero, null);
         name ??= "suite";
         return new(name, DateTimeOffset.UtcNow, TimeSpan.Zero, [new BatchEntry(name, [run])], IsCancelled: false);
+    }
+
+    // They must neither pass for this suite's results nor be lost. A suite writes both files, and the page shows whose they are.
+    private void SetAsideOthersResults()
+    {
+        var page = File.Exists(Page) ? File.ReadAllText(Page) : "";
+        if (page.StartsWith("Not started.", StringComparison.Ordinal) || TeamFile.Page(Page).AuthorOf(page) == FileAuthor.KafkaChaos)
+        {
+            return;
+        }
+
+        foreach (var path in new[] { JUnit, Page }.Where(File.Exists))
+        {
+            var aside = $"{path}.old";
+            while (Path.Exists(aside))
+            {
+                aside += ".old";
+            }
+
+            File.Move(path, aside);
+            say($"{path} is not from a suite; it is now {aside}");
+        }
     }
 
     // The folder may be one in which a team has its own page of that name.

@@ -93,6 +93,21 @@ internal sealed class NotStartedTests
     }
 
     [Test, SecondTier]
+    public async Task ResultsOfTheTeam_InTheFolderOfRuns_AreSetAside([Values] bool byLauncher)
+    {
+        const string Command = "run broken.yaml --runs runs";
+        string[] names = ["junit.xml", "junit.xml.old", "suite.html"];
+        Array.ForEach(names, name => File.WriteAllText(Path.Combine(Runs, name), $"the team's {name}"));
+        _machine.Builds("exit 1");
+
+        var ended = await (byLauncher ? TypeAsync($"checkout/kafkachaos {Command}") : TypeToolAsync(Command));
+
+        AssertNotStarted();
+        Assert.That(Results(), Is.SupersetOf(names.Select(name => $"the team's {name}")));
+        Assert.That(ended.Errors, Does.Contain("it is now runs/junit.xml.old.old"));
+    }
+
+    [Test, SecondTier]
     public async Task Launcher_WithoutDockerOrStandardError_EndsWith3AndMarksTheNight()
     {
         _machine.HasTheTool();
