@@ -2,6 +2,7 @@ using KafkaChaos.Clusters;
 using KafkaChaos.Model;
 using KafkaChaos.Runs;
 using KafkaChaos.Scenarios;
+using KafkaChaos.Tool;
 using NUnit.Framework;
 using static KafkaChaos.Tests.Secrets.MarkedScenarios;
 
@@ -28,6 +29,40 @@ internal sealed class StoredScenarioTests
         {
             runs.Delete(recursive: true);
         }
+    }
+
+    [Test]
+    public void StoredScenario_WhoseTopologyWasAFile_IsReadFromItsFolderWithTheVariablesOfThat()
+    {
+        const string Topology = "zones: { a: { zookeeper: 1 } }\nzookeeper: { version: 3.9.4, settings: { ssl.keyStore.password: x } }";
+        const string Scenario = "{ question: Does it, topology: ours.yaml, steps: [{ after: 1s, restart: { zone: a } }] }";
+        var runs = Directory.CreateTempSubdirectory("kafkachaos-secrets-");
+        try
+        {
+            var read = ScenarioReader.ReadText(Scenario, "marked.yaml", new("ours.yaml", Topology));
+            var folder = RunFolder.Create(runs.FullName, read, TimeProvider.System);
+            File.WriteAllText(folder.Environment, "{}");
+
+            var stored = ScenarioReader.Read(Path.Combine(folder.Path, "scenario.yaml"));
+
+            Assert.That(stored.Scenario, Is.Not.Null);
+            Assert.That(stored.MissingVariables, Is.EqualTo(["KAFKACHAOS_SECRET_SSL_KEYSTORE_PASSWORD"]));
+        }
+        finally
+        {
+            runs.Delete(recursive: true);
+        }
+    }
+
+    [TestCase("${SERVICE_DB_PASSWORD}", "app", FileAuthor.ProbablyKafkaChaos)]
+    [TestCase("${SERVICE_DB_PASSWORD}", "edited", FileAuthor.Team)]
+    public void WrittenScenario_OfAnEarlierRelease_IsOursIfOnlyItsSecretsDiffer(string password, string name, FileAuthor author)
+    {
+        const string Today = "service: { name: app, env: { DB_PASSWORD: '${KAFKACHAOS_SECRET_DB_PASSWORD}' } }";
+
+        var found = UnmarkedFiles.OfServiceScenario($"service: {{ name: {name}, env: {{ DB_PASSWORD: '{password}' }} }}", Today);
+
+        Assert.That(found, Is.EqualTo(author));
     }
 
     [Test]

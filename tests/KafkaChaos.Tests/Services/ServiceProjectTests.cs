@@ -76,6 +76,17 @@ internal sealed class ServiceProjectTests
     public void Secrets_OfAnyStartedService_AreHidden() =>
         Assert.That(Read(Shop, App).Secrets.Hide("pa$word opensesame letmein events"), Is.EqualTo("*** *** *** events"));
 
+    [Test]
+    public void Secrets_OfADatabase_LeaveItsUserButNotItsConnectionString()
+    {
+        const string Compose = """
+            { "services": { "app": { "image": "app", "environment": {
+              "DB_USER": "shop", "DB_PASSWORD": "shop", "ORDERS_DB": "Server=db;Pwd=sesame;" } } } }
+            """;
+
+        Assert.That(Read(Compose, App).Secrets.Hide("shop at Server=db;Pwd=sesame;"), Is.EqualTo("shop at Server=db;Pwd=***;"));
+    }
+
     [TestCase("\"privileged\": true", "privileged")]
     [TestCase("\"pid\": \"host\"", "privileged")]
     [TestCase("\"cap_add\": [\"NET_ADMIN\"]", "privileged")]

@@ -52,6 +52,17 @@ internal static class UnmarkedFiles
         && ImportSnapshot.Of(old) is { HasFactsAsWritten: true }
         && DifferOnlyIn(Imported, old.Text, today));
 
+    /// <param name="old">A scenario of <c>run service --write</c>, which had secrets, or other names for their variables.</param>
+    /// <param name="today">The one that it writes now.</param>
+    public static FileAuthor OfServiceScenario(string old, string today)
+    {
+        var hidden = ValuesOf(YamlEdit.Map(Parse(today)), "")
+            .Where(value => VariableReferences.In(value).Any(StoredScenario.IsOwnVariable))
+            .Select(value => Regex.Escape(value[..(value.IndexOf('=', StringComparison.Ordinal) + 1)]))
+            .ToList();
+        return ProbablyOursIf(hidden.Count > 0 && DifferOnlyIn(new($"^({string.Join('|', hidden)})"), old, today));
+    }
+
     /// <summary>For a scenario among results, where nobody was told to edit it.</summary>
     public static FileAuthor OfStoredScenario(string old) => ProbablyOursIf(Parse(old)?.Entries.Any(IsSteps) == true);
 

@@ -1,4 +1,7 @@
 using System.Buffers;
+using System.Text;
+using System.Text.Encodings.Web;
+using System.Text.Json;
 using System.Text.RegularExpressions;
 
 namespace KafkaChaos.Model;
@@ -62,7 +65,7 @@ internal sealed class KnownSecrets
 
     /// <summary>The same of an environment variable, an argument or a header.</summary>
     public void AddVariable(string name, string value) =>
-        AddNamed(name, value, SecretPatterns.IsSecretVariable(name) || SecretPatterns.IsRandom(value));
+        AddNamed(name, value, SecretPatterns.IsSecretVariable(name) || SecretPatterns.IsRandom(name, value));
 
     public void AddVariables(IEnumerable<(string Name, string Value)> variables)
     {
@@ -86,6 +89,8 @@ internal sealed class KnownSecrets
     /// <param name="announcements">Behind these texts it is hidden even if it is short, or also a name.</param>
     public void Add(string name, string value, params string[] announcements)
     {
+        // A cut may have left half of a character, which no encoder takes.
+        value = Encoding.UTF8.GetString(Encoding.UTF8.GetBytes(value));
         var anywhere = SpellingsOf(value).Where(spelling => spelling.Length >= MinLength)
             .Select(spelling => new Secret(name, "", spelling));
         Add(new SecretList([.. anywhere, .. announcements.Select(before => new Secret(name, before, value))], []));
@@ -139,11 +144,15 @@ internal sealed class KnownSecrets
         value,
         .. value.Split('\n', StringSplitOptions.TrimEntries),
         JavaProperties.Escape(value),
-        JavaProperties.Escape(value).Replace("\"", "\\\"", StringComparison.Ordinal),
+        JsonEncodedText.Encode(value).Value,
+        InJson(value),
+        string.Concat(InJson(value).Select(letter => char.IsAscii(letter) ? $"{letter}" : $"\\u{(int)letter:x4}")),
         value.Replace("'", @"'\''", StringComparison.Ordinal),
         Uri.EscapeDataString(value),
         Uri.UnescapeDataString(value),
     ];
+
+    private static string InJson(string value) => JsonEncodedText.Encode(value, JavaScriptEncoder.UnsafeRelaxedJsonEscaping).Value;
 
     private void AddNamed(string name, string value, bool isSecret)
     {

@@ -50,7 +50,7 @@ internal sealed class ScenarioSecrets
             + "write ${NAME} in its place, and set that environment variable";
         foreach (var command in _undoCommands.Where(command => Known.HideCertain(command.Value) != command.Value))
         {
-            problems.Error(command.At, $"{command.Section}.{command.Parent}.{command.Key}", Message);
+            problems.Error(command.At, $"{command.Section}.{command.Parent}.{command.Key}", Message, Known.HideCertain(command.Value));
         }
     }
 

@@ -10,7 +10,7 @@ internal static class TopologyReference
     {
         var (name, at) = (reference.Value, reference.At);
         var folder = Path.GetDirectoryName(scenarioPath) ?? "";
-        var path = Path.Combine(folder, name);
+        var path = KeptBeside(scenarioPath) ?? Path.Combine(folder, name);
         if (File.Exists(path) || Path.HasExtension(name) || Path.GetFileName(name) != name)
         {
             return SourceFile.Open(path, at, key, problems);
@@ -32,5 +32,13 @@ internal static class TopologyReference
         var meant = File.Exists($"{path}.yaml") ? $"{name}.yaml" : NearMiss.Of(name, BuiltInScenarios.TopologyNames);
         problems.Add(new Problem(at.File, at.Line, at.Column, key, message, name, []) { Meant = meant });
         return null;
+    }
+
+    // A run's folder has its topology under one name, whatever its scenario calls that file.
+    private static string? KeptBeside(string scenarioPath)
+    {
+        string Beside(string file) => Path.Combine(Path.GetDirectoryName(scenarioPath) ?? "", file);
+        var isOfRun = Path.GetFileName(scenarioPath) == "scenario.yaml" && File.Exists(Beside("environment.json"));
+        return isOfRun && File.Exists(Beside("topology.yaml")) ? Beside("topology.yaml") : null;
     }
 }

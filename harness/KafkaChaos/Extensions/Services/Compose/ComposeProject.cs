@@ -130,11 +130,12 @@ internal abstract class ComposeProject(ComposeModel model, IReadOnlyList<string>
         }
 
         // A database's password is often the name of its user, which commands and logs need.
-        var users = settings.Where(setting => UserOrDatabase.IsMatch(setting.Name)).Select(setting => setting.Value);
+        var users = settings.Where(setting => UserOrDatabase.IsMatch($"{setting.Name}={setting.Value}"))
+            .Select(setting => setting.Value);
         Secrets.Keep(All.SelectMany(entry => entry.HostNames).Concat(users));
     }
 
-    private static Regex UserOrDatabase => field ??= new(@"(^|[_-])(user|username|db|database)$", RegexOptions.IgnoreCase);
+    private static Regex UserOrDatabase => field ??= new(@"^([\w.-]*[_-])?(user|username|db|database)=[\w.-]+\z", RegexOptions.IgnoreCase);
 
     private void RequireDockerfiles()
     {
