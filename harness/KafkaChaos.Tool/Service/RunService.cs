@@ -127,6 +127,9 @@ internal sealed class RunService : RunSubcommand
 
     private static bool NeverWorked(BatchRun run) => run.Judgement is null or { Impact.Service.Accepted: 0 };
 
+    private static TeamFile WrittenFile(string path, string text) =>
+        TeamFile.Renewable(path, text, "run service --write", old => UnmarkedFiles.OfServiceScenario(old, text));
+
     private static TeamFile StoredFile(string path, string text) =>
         TeamFile.Renewable(path, text, "run service", UnmarkedFiles.OfStoredScenario);
 
@@ -150,7 +153,7 @@ internal sealed class RunService : RunSubcommand
     private static int WriteOnly(List<SourceFile> files, string folder, StoredScenario redacted)
     {
         InputCheck.StopHere(needsDocker: false);
-        TeamFolder.Write(files.ConvertAll(file => TeamFile.Renewable(file.Path, redacted.Of(file.Text), "run service --write")));
+        TeamFolder.Write(files.ConvertAll(file => WrittenFile(file.Path, redacted.Of(file.Text))));
         Console.WriteLine(
             $"Wrote {Plurals.Count(files.Count, "scenario")}. Run them with: {ToolName.Here} run {FilledCommand.Quoted(folder)}");
         redacted.TellVariables(Console.WriteLine);
