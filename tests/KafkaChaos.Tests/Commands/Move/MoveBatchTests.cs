@@ -149,9 +149,13 @@ internal sealed class MoveBatchTests
     private static BatchResult ResultOf(MoveRehearsal rehearsal, params BatchOutcome[] outcomes)
     {
         var summary = new RunSummary("Ended.", null, null);
-        var entries = rehearsal.Items.Zip(
-            outcomes, (item, outcome) => new BatchEntry(item.Name, [new BatchRun(1, outcome, summary, TimeSpan.Zero, null)]));
+        var entries = rehearsal.Items.Zip(outcomes, (item, outcome) => new BatchEntry(item.Name, [RunOf(item.Name, outcome)]));
         return new BatchResult(MoveBatch.Name, DateTimeOffset.UnixEpoch, TimeSpan.Zero, [.. entries], false);
+
+        // An inconclusive run without a verdict is one that the machine has cut short.
+        BatchRun RunOf(string name, BatchOutcome outcome) => new(1, outcome, summary, TimeSpan.Zero, outcome == BatchOutcome.Inconclusive
+            ? FakeRuns.Judgement(name, FakeRuns.Finding("harness", Verdict.Inconclusive))
+            : null);
     }
 
     private static MoveRehearsal Of(Layout today, Layout wanted) =>

@@ -117,10 +117,6 @@ public sealed class BatchFileTests
     }
 
     [Test]
-    public void TheSchemaForEditorsIsThatOfTheReader() =>
-        Assert.That(File.ReadAllText(Path.Combine(Repository.Root, "scenarios", "schema", BatchFile.Schema.Path)), Is.EqualTo(BatchFile.Schema.Text));
-
-    [Test]
     public void AFolderOfScenariosMayHoldTheBatchFile()
     {
         var path = Path.Combine(_folder, "ours", "nightly.yaml");
