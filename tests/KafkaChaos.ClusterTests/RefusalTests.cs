@@ -83,12 +83,18 @@ public sealed class RefusalTests : ClusterTest
     }
 
     [Test]
-    public async Task AHistoryThatIsCutOffIsNotJudged()
+    public async Task History_ThatIsCutOff_IsInconclusiveUnlessItsRunHadEnded()
     {
         var folder = Directory.CreateDirectory(Path.Combine(Runs, "cut")).FullName;
         File.WriteAllText(Path.Combine(folder, "scenario.yaml"), File.ReadAllText(Shipped));
         File.WriteAllText(Path.Combine(folder, "history.jsonl"), "{\"type\":\"run-started\",\"at\":0,\"run\":\"r\",\"scenario\":\"s\",\"utc\":\"2026-01-01T00:00:00+00:00\",\"tool\":\"t\"}\n{\"type\":\"phase\",\"at\":1,\"ph");
         var (code, output) = await ToolProcess.RunAsync("check", folder);
+        Assert.That(code, Is.EqualTo(2), output);
+        Assert.That(output, Does.Contain("The run was cut off"));
+
+        // A run with a verdict wrote its whole history, so somebody else has cut it.
+        File.WriteAllText(Path.Combine(folder, "verdict.json"), "{}");
+        (code, output) = await ToolProcess.RunAsync("check", folder);
         Assert.That(code, Is.EqualTo(64), output);
         Assert.That(output, Does.Contain("history.jsonl:2"));
     }

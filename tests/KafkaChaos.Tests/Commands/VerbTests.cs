@@ -148,11 +148,12 @@ public sealed class VerbTests
     [TestCase("scenarios --topology nowhere.yaml", 64, "there is no such file")]
     [TestCase("scenarios --keep", 64, "leaves one cluster up")]
     [TestCase("scenarios --repeat-inconclusive -1", 64, "give 0 to 1000")]
-    public async Task A_batch_that_cannot_run_says_why_and_leaves_nothing(string arguments, int expected, string said)
+    public async Task A_batch_that_cannot_run_says_why_and_leaves_no_run(string arguments, int expected, string said)
     {
-        var (code, output) = await _folder.TypeAsync($"export DOCKER_HOST=unix:///dev/null; ./kafkachaos run {arguments} --runs none; code=$?; [ ! -e none ] && exit $code");
+        var (code, output) = await _folder.TypeAsync("export DOCKER_HOST=unix:///dev/null; runs=$(mktemp -d none-XXXXXX); "
+            + $"./kafkachaos run {arguments} --runs $runs; code=$?; echo left: $(ls $runs).; rm -r $runs; exit $code");
         Assert.That(code, Is.EqualTo(expected), output);
-        Assert.That(output, Does.Contain(said));
+        Assert.That(output, Does.Contain(said).And.Contain("left: junit.xml suite.html."));
     }
 
     [Test]
