@@ -89,6 +89,9 @@ internal sealed record PlaceLimits
 /// <param name="Role">What it does.</param>
 internal sealed record FoundNode(string Name, NodeRole Role)
 {
+    /// <summary>The team's name of its host, pod or service; null if the files have none, so that its name is made up.</summary>
+    public string? KnownAs { get; init; } = Name;
+
     /// <summary>Null where the files do not say.</summary>
     public string? Zone { get; init; }
 

@@ -21,6 +21,7 @@ internal static class TopologyText
     {
         var cluster = draft.Cluster;
         var text = new StringBuilder();
+        var names = new ShownNames(draft);
 
         // A cluster without a name of its own is known by that of a node.
         var name = draft.Nodes.Exists(node => node.Name == cluster.Name) ? $"with the node {cluster.Name}" : cluster.Name;
@@ -40,19 +41,20 @@ internal static class TopologyText
             text.Append(CultureInfo.InvariantCulture, $"  {YamlText.Word(zone)}: {YamlText.Map(counts.Select(count => (count.Key, NumberOf(count.Nodes))))}\n");
         }
 
+        text.Append(names.AreGiven ? $"{TeamNames.Key}:\n{YamlText.Indented(names.Write())}" : "");
         if (draft.Nodes.FindAll(node => node.IsDown) is { Count: > 0 } down)
         {
             text.Append(CultureInfo.InvariantCulture, $"down: {NumberOf(down)}\n");
         }
 
-        Groups(text, "machines", "", SharedMachines.Of(draft));
+        Groups(text, "machines", "", SharedMachines.Of(draft, names));
         if (draft.ZooKeeperVersion is { } zooKeeper)
         {
             Remarks(text, cluster, Part.ZooKeeper);
             text.Append(
                 CultureInfo.InvariantCulture, $"zookeeper:\n  version: {zooKeeper}{Note(sources.ZooKeeperRelease)}\n");
             Settings(text, cluster.ZooKeeperSettings, sources);
-            Votes(text, draft);
+            Votes(text, draft, names);
         }
 
         if (draft.KafkaVersion is { } kafka)
@@ -63,7 +65,7 @@ internal static class TopologyText
                 cluster.HasRacks ? $"{Note($"racks: {sources.Racks}")}\n" : $"  racks: false{Note(sources.Racks)}\n");
             if (cluster.HasRacks && draft.Brokers.Any(broker => broker.Rack is not null && broker.Rack != broker.Zone))
             {
-                Groups(text, "racks", "  ", draft.Brokers.GroupBy(broker => broker.Rack ?? broker.Zone!).Select(rack => (rack.Key, (IReadOnlyList<string>)[.. rack.Select(draft.NameOf)])));
+                Groups(text, "racks", "  ", draft.Brokers.GroupBy(broker => broker.Rack ?? broker.Zone!).Select(rack => (rack.Key, (IReadOnlyList<string>)[.. rack.Select(names.Of)])));
             }
 
             if (draft.ControllerMinimum is { } minimum)
@@ -79,7 +81,7 @@ internal static class TopologyText
             }
         }
 
-        text.Append(DeploymentOf(draft));
+        text.Append(DeploymentOf(draft, names));
         if (draft.Original is { } original)
         {
             Comment(text, "All of your settings, for plan --to and run upgrade. A value under settings takes precedence.");
@@ -97,15 +99,15 @@ internal static class TopologyText
     }
 
     // Files that give two nodes one id don't tell which of them has it.
-    private static string DeploymentOf(Draft draft)
+    private static string DeploymentOf(Draft draft, ShownNames names)
     {
         var owners = draft.Nodes.ToLookup(node => (RoleWords.KindOf(node.Role), node.Deployed.Id));
         var nodes = from node in draft.Nodes
                     let deployed = node.Deployed with { Resources = node.Resources ?? new() }
                     where deployed != Deployments.Unknown
                     let isShared = owners[(RoleWords.KindOf(node.Role), node.Deployed.Id)].Count() > 1
-                    select (Name: draft.NameOf(node), isShared ? deployed with { Id = null } : deployed);
-        var section = DeploymentReader.Write(draft.Cluster.Deployment, nodes.DistinctBy(node => node.Name));
+                    select (Name: names.Of(node), isShared ? deployed with { Id = null } : deployed);
+        var section = DeploymentReader.Write(draft.Cluster.Deployment, nodes);
         return section.Length == 0 ? "" : $"# For advice, and for plan --move-to. No run uses these addresses or sizes.\n{section}";
     }
 
@@ -135,9 +137,9 @@ internal static class TopologyText
         }
 
         // A site with one zone has its name, as it has where sites are left out.
-        if (draft.Sites is { } sites && sites.Any(site => site.Count > 1))
+        if (draft.Sites is { } sites && sites.Zip(draft.SiteNames).Any(site => !site.First.SequenceEqual([site.Second])))
         {
-            var named = sites.Select((site, place) => (Name: string.Join('-', site) is { Length: <= 60 } name ? name : $"site-{place + 1}", Zones: YamlText.List(site.Select(YamlText.Word))));
+            var named = draft.SiteNames.Zip(sites, (name, zones) => (name, YamlText.List(zones.Select(YamlText.Word))));
             text.Append(CultureInfo.InvariantCulture, $"sites: {YamlText.Map(named)}\n");
         }
     }
@@ -146,7 +148,7 @@ internal static class TopologyText
     {
         foreach (var (place, (name, nodes)) in groups.Index())
         {
-            text.Append(place == 0 ? $"{indent}{key}:\n" : "").Append(CultureInfo.InvariantCulture, $"{indent}  {YamlText.Word(name)}: {YamlText.List(nodes)}\n");
+            text.Append(place == 0 ? $"{indent}{key}:\n" : "").Append(CultureInfo.InvariantCulture, $"{indent}  {YamlText.Word(name)}: {YamlText.List(nodes.Select(YamlText.Word))}\n");
         }
     }
 
@@ -160,15 +162,15 @@ internal static class TopologyText
         }
     }
 
-    private static void Votes(StringBuilder text, Draft draft)
+    private static void Votes(StringBuilder text, Draft draft, ShownNames shown)
     {
         var names = draft.Nodes.Where(node => node.Role is NodeRole.Voter or NodeRole.Observer)
             .DistinctBy(node => node.Name)
-            .ToDictionary(node => node.Name, draft.NameOf);
+            .ToDictionary(node => node.Name, shown.Of);
         if (draft.Cluster.Groups.Count > 0)
         {
             text.Append("  groups:\n");
-            draft.Cluster.Groups.ForEach(group => text.Append(CultureInfo.InvariantCulture, $"    {group.Name}: {YamlText.List(group.Voters.Select(voter => names[voter]))}\n"));
+            draft.Cluster.Groups.ForEach(group => text.Append(CultureInfo.InvariantCulture, $"    {group.Name}: {YamlText.List(group.Voters.Select(voter => YamlText.Word(names[voter])))}\n"));
         }
 
         if (draft.Cluster.Weights.Count > 0)

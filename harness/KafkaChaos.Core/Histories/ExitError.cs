@@ -87,7 +87,7 @@ internal static class ExitError
             secrets.AddSetting(name, value);
         }
 
-        var text = SafeText.Line(secrets.Hide(error)).TrimEnd('.', ' ');
+        var text = SafeText.Line(PlaceNames.Translate(secrets.Hide(error), topology.Nodes)).TrimEnd('.', ' ');
         return text.Length > MaxLength ? text[..MaxLength] : text;
     }
 

@@ -98,7 +98,10 @@ internal sealed record AcceptedHarm(Unit Unit, string? Place, PlaceHarm Harm) : 
         return isAssumed ? [] : [.. topology.AtLaunch.Visible.Select(node => topology.PlaceOf(node, unit)).Distinct()];
     }
 
-    public bool IsIn(Topology topology) => Place is null || PlacesIn(topology, Unit).Contains(Place);
+    /// <summary>The same with the name that its place has in a topology. A line may have another of its names.</summary>
+    public AcceptedHarm NamedAsIn(Topology topology) => Place is null ? this : this with { Place = topology.Resolve(Unit, Place) };
+
+    public bool IsIn(Topology topology) => Place is null || PlacesIn(topology, Unit).Contains(topology.Resolve(Unit, Place));
 
     /// <summary>Whether another harm is this one or a milder one, wherever it comes from.</summary>
     public bool IsAsBadAs(AcceptedHarm other)
@@ -122,5 +125,5 @@ internal sealed record AcceptedHarm(Unit Unit, string? Place, PlaceHarm Harm) : 
     public override string ToString() => $"{(Harm == PlaceHarm.Outage ? "an outage" : "a loss of records")} when {Without} is lost";
 
     private List<string> NamesAmong(IEnumerable<Node> nodes, Topology topology) =>
-        [.. nodes.Where(node => topology.PlaceOf(node, Unit) == Place).Select(node => node.Name)];
+        [.. nodes.Where(node => topology.PlaceOf(node, Unit) == NamedAsIn(topology).Place).Select(node => node.Name)];
 }

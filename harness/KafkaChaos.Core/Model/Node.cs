@@ -32,12 +32,19 @@ internal enum NodeRole
 }
 
 /// <summary>A named place for one process, such as <c>kafka-c-1</c>.</summary>
-/// <param name="Name">Unique in the topology; also the node's host name.</param>
+/// <param name="Name">Unique in the topology. All output has it. It may be a host of the team, so nothing may dial it.</param>
 /// <param name="Kind">Which software it runs.</param>
 /// <param name="Id">ZooKeeper's <c>myid</c>, or Kafka's <c>broker.id</c> or <c>node.id</c>: from 1, unique among nodes of its kind.</param>
 /// <param name="Zone">The zone that it stands in.</param>
 internal sealed record Node(string Name, NodeKind Kind, int Id, string Zone)
 {
+    /// <summary>By which nodes and clients reach it in a run. It is never a name that the team's files have.</summary>
+    internal string HostName
+    {
+        get => field ?? Name;
+        init;
+    }
+
     /// <summary>Its id in a cluster that exists, which only the rehearsal of a move uses; null where the topology says none.</summary>
     internal int? ExistingId { get; init; }
 
@@ -85,4 +92,7 @@ internal sealed record Node(string Name, NodeKind Kind, int Id, string Zone)
 
     /// <summary>Whether it votes in KRaft's metadata quorum.</summary>
     public bool IsController => Role is NodeRole.Controller or NodeRole.Combined;
+
+    /// <summary>The same node under the team's name.</summary>
+    internal Node ShownAs(string name) => name == Name ? this : this with { Name = name, HostName = HostName };
 }

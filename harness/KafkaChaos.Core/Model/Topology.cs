@@ -63,6 +63,9 @@ internal sealed record Topology(
     /// <summary>Of the sites that are apart; all others are beside each other.</summary>
     internal IReadOnlyList<SiteDistance> Distances { get; init; } = [];
 
+    /// <summary>The other names of its sites; the long one of each comes first.</summary>
+    internal IReadOnlyList<SiteAlias> SiteAliases { get; init; } = [];
+
     /// <summary>How its brokers are reached; null where they take anybody.</summary>
     internal ClusterSecurity? Security { get; init; }
 
@@ -163,6 +166,9 @@ internal sealed record Topology(
         Unit.Zone => node.Zone,
         _ => DomainOf(node),
     };
+
+    /// <summary>The name of the place that a file or a caller means by any of its names.</summary>
+    internal string Resolve(Unit unit, string word) => PlaceNames.Resolve(unit, word, Nodes, SiteAliases);
 
     /// <summary>A broker's <c>broker.rack</c>; a name of its own where brokers have none.</summary>
     internal string RackOf(Node broker) => Kafka switch

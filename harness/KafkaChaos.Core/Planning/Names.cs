@@ -1,3 +1,5 @@
+using KafkaChaos.Model;
+
 namespace KafkaChaos.Planning;
 
 /// <summary>Names in sentences.</summary>
@@ -10,6 +12,9 @@ internal static class Names
 
     /// <summary>Such as <c>a, b or c</c>.</summary>
     public static string Or(IEnumerable<string> names) => Joined([.. names], "or");
+
+    /// <summary>Such as <c>ap-northeast-2a, 2b and 2c</c>.</summary>
+    public static string Zones(IEnumerable<string> zones) => And(PlaceNames.WithoutRepeatedRegions(zones));
 
     /// <summary>As <see cref="And"/>, with few of many: <c>a, b, c and 47 more</c>.</summary>
     public static string Some(IReadOnlyList<string> names) => And(Few(names));

@@ -149,6 +149,6 @@ internal sealed class ExpectationReader : SectionReader<Expectations>
             }
         }
 
-        return [.. lines.Select(line => line.Value)];
+        return [.. lines.Select(line => section.Reading.Launched is { } topology ? line.Value.NamedAsIn(topology) : line.Value)];
     }
 }

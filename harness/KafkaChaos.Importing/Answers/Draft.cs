@@ -1,6 +1,4 @@
-using System.Globalization;
 using KafkaChaos.Model;
-using KafkaChaos.Scenarios;
 
 namespace KafkaChaos.Importing;
 
@@ -49,6 +47,9 @@ internal sealed class Draft(FoundCluster cluster)
 
     /// <summary>The zones of each site; null where nobody has said.</summary>
     public IReadOnlyList<IReadOnlyList<string>>? Sites { get; set; }
+
+    /// <summary>The name of each of those sites.</summary>
+    public IReadOnlyList<string> SiteNames { get; set; } = [];
 
     public string? KafkaVersion { get; set; }
 
@@ -101,13 +102,5 @@ internal sealed class Draft(FoundCluster cluster)
         }
 
         Nodes = Nodes.ConvertAll(node => node.Name == name ? change(node) : node);
-    }
-
-    /// <summary>What the topology calls a node: it counts those of a role in each zone, or names brokers by their ids.</summary>
-    public string NameOf(FoundNode node)
-    {
-        var alike = Nodes.Where(other => other.Role == node.Role && other.Zone == node.Zone).ToList();
-        var place = alike.TrueForAll(other => other.Id is not null) ? $"{node.Id}" : $"{HostWords.Of(Zones)[node.Zone!]}-{alike.IndexOf(node) + 1}";
-        return string.Create(CultureInfo.InvariantCulture, $"{RoleWords.Word(node.Role)}-{place}");
     }
 }

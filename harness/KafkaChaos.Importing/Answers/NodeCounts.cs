@@ -114,6 +114,7 @@ internal static class NodeCounts
         cluster.Nodes.AddRange(Enumerable.Range(some.Count + 1, Math.Max(0, count - some.Count)).Select(number =>
             new FoundNode($"{noun.ToLowerInvariant()}-{number}", role)
             {
+                KnownAs = null,
                 Fleet = first.Fleet,
                 Limits = limits,
                 Resources = first.Resources,

@@ -70,7 +70,7 @@ internal static class ObserverPlacement
         var racks = parts.Select(part => (
             Taken: before.Where(other => RackOf(other) == RackOf(part)).Sum(other => other.CountAt("count") ?? 0),
             Count: part.CountAt("count") ?? 0,
-            Brokers: draft.Brokers.Where(broker => ClusterValues.RackOf(broker) == RackOf(part)).Select(draft.NameOf).ToList()))
+            Brokers: draft.Brokers.Where(broker => ClusterValues.RackOf(broker) == RackOf(part)).Select(new ShownNames(draft).Of).ToList()))
             .ToList();
         return racks.Exists(rack => rack.Taken + rack.Count > rack.Brokers.Count)
             ? null

@@ -71,11 +71,11 @@ internal static class SharedMachines
     }
 
     /// <returns>Each with its nodes, as the topology calls them.</returns>
-    public static IEnumerable<(string Name, IReadOnlyList<string> Nodes)> Of(Draft draft)
+    public static IEnumerable<(string Name, IReadOnlyList<string> Nodes)> Of(Draft draft, ShownNames shown)
     {
-        var names = draft.Nodes.Select(draft.NameOf).ToHashSet();
+        var names = draft.Nodes.ToLookup(shown.Of, node => node.Machine);
         return draft.Nodes.Where(node => node.Machine is not null).GroupBy(node => (node.Machine, node.Zone)).Where(machine => machine.Count() > 1)
-            .Select((machine, place) => (machine.Key.Machine!.Length <= LongestName && !names.Contains(machine.Key.Machine) ? machine.Key.Machine : string.Create(CultureInfo.InvariantCulture, $"machine-{place + 1}"), (IReadOnlyList<string>)[.. machine.Select(draft.NameOf)]));
+            .Select((machine, place) => (machine.Key.Machine!.Length <= LongestName && names[machine.Key.Machine].All(own => own == machine.Key.Machine) ? machine.Key.Machine : string.Create(CultureInfo.InvariantCulture, $"machine-{place + 1}"), (IReadOnlyList<string>)[.. machine.Select(shown.Of)]));
     }
 
     // A topology can't have such a machine, so its plan would lose these nodes only one at a time.

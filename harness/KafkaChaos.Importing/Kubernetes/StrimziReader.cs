@@ -53,6 +53,7 @@ internal static class StrimziReader
 
             var role = hasZooKeeper ? NodeRole.Broker : PropertiesReader.RoleOf(roles);
             Add(cluster, $"{resource.Name}-{pool.Name}", role, pool.Spec, pods.OfPool(pool));
+            NamePods(cluster, $"{resource.Name}-{pool.Name}", pool, pools);
             cluster.Add(pods.Doubts(pool));
         }
 
@@ -78,6 +79,22 @@ internal static class StrimziReader
         cluster.Add(new ImageName(image ?? "").Offer(Part.Kafka));
         SayWhatRacksAre(cluster, kafka);
         return cluster;
+    }
+
+    // A pod's name ends with its node id, which is unique over all pools. A new cluster counts them by the pools' names.
+    private static void NamePods(FoundCluster cluster, string name, Resource pool, IEnumerable<Resource> pools)
+    {
+        var ids = pool.Node.At("status", "nodeIds").Items().Select(id => id.Text()).ToList();
+        var asked = Numbers.Count(pool.Annotation("strimzi.io/next-node-ids")?.Split(',', '-', ']')[0].Trim('[', ' '));
+        var first = asked ?? pools
+            .Where(other => other.Annotation("strimzi.io/next-node-ids") is null && string.CompareOrdinal(other.Name, pool.Name) < 0)
+            .Sum(other => other.Spec.CountAt("replicas") ?? 0);
+        var start = cluster.Nodes.FindLastIndex(node => node.Name == $"{name}-0");
+        for (var index = 0; start >= 0 && start + index < cluster.Nodes.Count; index++)
+        {
+            var id = ids.ElementAtOrDefault(index) ?? $"{first + index}";
+            cluster.Nodes[start + index] = cluster.Nodes[start + index] with { KnownAs = $"{name}-{id}" };
+        }
     }
 
     private static void Add(FoundCluster cluster, string name, NodeRole role, YamlNode? spec, PodPlacement placement)

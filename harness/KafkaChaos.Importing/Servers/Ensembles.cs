@@ -28,6 +28,7 @@ internal sealed record Ensemble(IReadOnlyList<Server> Servers)
                 var own = Servers.FirstOrDefault(server => server.Id == member.Id) ?? Servers.FirstOrDefault(server => named is not null && server.IsReachedAs(named.Host));
                 return new FoundNode(own?.Name ?? named?.Host ?? $"zookeeper-{member.Id}", member.Observes ? NodeRole.Observer : NodeRole.Voter)
                 {
+                    KnownAs = own is { File: null } ? own.Name : named?.Host,
                     Zone = own?.Zone,
 
                     // Teams copy one zoo.cfg, with the files beside it, to all members.

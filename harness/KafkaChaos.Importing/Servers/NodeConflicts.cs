@@ -145,7 +145,7 @@ internal static class NodeConflicts
 
             // The nodes stay in the topology, because the others still count their votes and give them replicas.
             var nodes = draft.Nodes.Where(node => names.Contains(node.Name) && RoleWords.KindOf(node.Role) == sharing.Key.Kind);
-            var value = string.Join(',', nodes.Select(draft.NameOf));
+            var value = string.Join(',', nodes.Select(new ShownNames(draft).Of));
             draft.Cluster.Facts.Add(new(FactNames.SharedFolder, StatedSettingReader.IsValue(value) ? value : null, places));
             draft.Cluster.Facts.AddRange(sharing.First().IsAssumed ? [new(FactNames.MachineAssumed, null, places)] : []);
         }

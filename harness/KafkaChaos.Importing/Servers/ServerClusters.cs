@@ -40,6 +40,7 @@ internal static class ServerClusters
     public static IEnumerable<FoundNode> Copies(Server server) => Enumerable.Range(1, server.Copies)
         .Select(place => new FoundNode(server.Copies == 1 ? server.Name : $"{server.Name}-{place}", server.Role)
         {
+            KnownAs = server.File is not null ? server.Machine : server.Copies == 1 ? server.Name : $"{server.Name}-{place}",
             Zone = server.Zone,
             Rack = server.Setting("broker.rack"),
             ConfiguredId = server.Copies == 1 ? Numbers.Count(server.ConfiguredId ?? server.Id) : null,
@@ -111,6 +112,8 @@ internal static class ServerClusters
             var role = known.Count > 0 && known.TrueForAll(node => node.Role == NodeRole.Combined) ? NodeRole.Combined : NodeRole.Controller;
             cluster.Nodes.AddRange(missing.Select(voter => new FoundNode(voter.IsLocal ? $"node-{voter.Id}" : voter.Host, role)
             {
+                KnownAs = voter.IsLocal ? null : voter.Host,
+
                 // Only a static quorum's list has ids.
                 Deployed = MemberLists.Voters(servers[0].Setting("controller.quorum.voters")).Contains(voter) && !servers[0].IsTemplate
                     ? Deployments.OfVoter(voter)
@@ -229,6 +232,7 @@ internal static class ServerClusters
         new(address.IsLocal ? $"zookeeper-{address.Id}" : address.Host, NodeRole.Voter)
         {
             Zone = servers.Find(server => server.IsReachedAs(address.Host))?.Zone,
+            KnownAs = address.IsLocal ? null : address.Host,
             Machine = address.IsLocal ? null : address.Host,
         };
 

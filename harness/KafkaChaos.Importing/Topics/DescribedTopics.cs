@@ -10,7 +10,7 @@ internal static class DescribedTopics
     {
         var cluster = new FoundCluster("kafka")
         {
-            Nodes = [.. IdsOf(topics).Select(id => new FoundNode($"broker-{id}", NodeRole.Broker) { ConfiguredId = id })],
+            Nodes = [.. IdsOf(topics).Select(id => new FoundNode($"broker-{id}", NodeRole.Broker) { ConfiguredId = id, KnownAs = null })],
             IsKRaft = answers.Controllers is not null,
         };
         cluster.Doubt(Part.Kafka, "Only topics are described, so the brokers are assumed to have Kafka's defaults. "

@@ -27,7 +27,13 @@ internal sealed class TopologyEdit(Topology before, Topology after)
             .SelectMany(zone => Map(ValueOf(zone.Value, ZoneReader.Nodes.Name)).Entries)
             .ToDictionary(node => node.Key.Value, node => node.Value);
         topology = WithSoftware(after.Topics.Aggregate(WithNodes(WithMachines(topology), named), WithTopic));
-        return (YamlMap)Rename(Set(root, "topology", _ => topology), NewNames(topology, named));
+        var counted = Counted(topology, named);
+
+        // The team's name follows its node. A generated one tells the node's place, so it may have changed.
+        var names = counted.Where(node => node.Known.HostName != node.Name).ToDictionary(node => node.Known.HostName, node => node.Name);
+        var renamed = (YamlMap)Rename(Set(root, "topology", _ => topology), names);
+        var shown = TeamNames.Write(counted.Select(node => (node.Known.Zone, node.Known.Role, node.Name)));
+        return ValueOf(topology, TeamNames.Key) is null ? renamed : YamlEdit.Put(renamed, shown, "topology", TeamNames.Key);
     }
 
     private YamlMap WithMachines(YamlMap topology)
@@ -64,12 +70,12 @@ internal sealed class TopologyEdit(Topology before, Topology after)
 
         return Set(topology, Zones, _ => zones);
 
-        YamlMap Remove(YamlMap zone, Node node) => named.ContainsKey(node.Name)
-            ? Keep(zone, ZoneReader.Nodes.Name, name => name != node.Name)
+        YamlMap Remove(YamlMap zone, Node node) => named.ContainsKey(node.HostName)
+            ? Keep(zone, ZoneReader.Nodes.Name, name => name != node.HostName)
             : Count(zone, node, -1);
 
-        YamlMap Add(YamlMap zone, Node node) => named.TryGetValue(node.Name, out var text)
-            ? Set(zone, ZoneReader.Nodes.Name, nodes => Set(Map(nodes), node.Name, _ => text))
+        YamlMap Add(YamlMap zone, Node node) => named.TryGetValue(node.HostName, out var text)
+            ? Set(zone, ZoneReader.Nodes.Name, nodes => Set(Map(nodes), node.HostName, _ => text))
             : Count(zone, node, 1);
     }
 
@@ -90,18 +96,18 @@ internal sealed class TopologyEdit(Topology before, Topology after)
 
     private bool IsNewcomer(Node node) => !before.Nodes.Any(old => old.Name == node.Name && old.Zone == node.Zone);
 
-    /// <summary>A counted node is named after its zone, so one that has moved or is new has another name in the text.</summary>
-    private Dictionary<string, string> NewNames(YamlMap topology, Dictionary<string, YamlNode> named)
+    /// <summary>The counted nodes, in the order of the text, with the names that they have there.</summary>
+    private List<(Node Known, string Name)> Counted(YamlMap topology, Dictionary<string, YamlNode> named)
     {
         var reading = new Reading("") { OnlyPlanned = true };
         new TopologyReader().Read(Set(Map(null), Zones, _ => ValueOf(topology, Zones)!), "", reading);
         var written = (reading.Places?.Nodes ?? [])
-            .Where(node => !named.ContainsKey(node.Name)).ToLookup(node => (node.Zone, node.Role));
-        return after.Nodes.Where(node => !named.ContainsKey(node.Name))
+            .Where(node => !named.ContainsKey(node.HostName)).ToLookup(node => (node.Zone, node.Role));
+        return after.Nodes.Where(node => !named.ContainsKey(node.HostName))
             .GroupBy(node => (node.Zone, node.Role))
             .SelectMany(alike => alike.OrderBy(IsNewcomer).Zip(written[alike.Key]))
-            .Where(node => node.First.Name != node.Second.Name)
-            .ToDictionary(node => node.First.Name, node => node.Second.Name);
+            .Select(node => (node.First, node.First.Name == node.First.HostName ? node.Second.Name : node.First.Name))
+            .ToList();
     }
 
     private static YamlNode Rename(YamlNode node, Dictionary<string, string> names) => node switch

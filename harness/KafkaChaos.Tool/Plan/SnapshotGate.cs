@@ -166,7 +166,7 @@ internal sealed class SnapshotGate(SourceFile planned, OwnFiles? suite, ImportGa
         var answers = today.Answers;
 
         // The answer zones may name a new zone, too, but says nothing about its site.
-        var known = saved.Zones.Select(zone => zone.Name).Concat(answers.SameSite.SelectMany(site => site.Split(',')));
+        var known = saved.Zones.Select(zone => zone.Name).Concat(SiteAnswers.Parse(answers.SameSite).SelectMany(site => site.Zones));
         var added = today.Topology.Zones.Select(zone => zone.Name).Except(known).ToList();
         if (gate.Unit == Unit.Domain && added.Count > 0 && answers.SameSite.Count > 0)
         {

@@ -72,7 +72,7 @@ internal static class SuiteAcceptance
                let state = StateOf(line, plans, isInDoubt)
                group line by (line.Source, line.Reason, line.Until, State: state, Unit: state > LineState.Needless ? line.Unit : default)
                into alike
-               from harm in HarmWords.Of(alike)
+               from harm in HarmWords.Of(alike.Select(line => topologies.FirstOrDefault(line.IsIn) is { } own ? line.NamedAsIn(own) : line))
                select (alike.Key.State, SentenceOf(alike.First(), $"{harm} ({alike.Key.Source})", alike.Key.State, topologies));
     }
 

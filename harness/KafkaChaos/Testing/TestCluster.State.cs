@@ -22,7 +22,7 @@ public sealed partial class TestCluster
         RequireRunning();
         var state = await _worker.AskAsync<ClusterSnapshot>(new WorkerOrder.Snapshot(), token);
         _leaders.Note(state);
-        return state;
+        return state with { Topology = _layout.Topology };
     }
 
     /// <summary>Waits for a condition.</summary>
@@ -93,6 +93,7 @@ public sealed partial class TestCluster
         Target role, string? formerLeader, TimeSpan? within = null, CancellationToken token = default)
     {
         ArgumentNullException.ThrowIfNull(role);
+        formerLeader = _layout.Topology.Resolve(Unit.Node, formerLeader ?? "");
         if (!_layout.Topology.Nodes.Any(node => node.Name == formerLeader))
         {
             throw new ArgumentException($"The topology has no node \"{formerLeader}\".", nameof(formerLeader));

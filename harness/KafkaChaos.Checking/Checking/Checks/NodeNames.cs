@@ -19,7 +19,7 @@ internal static class NodeNames
             && members.TrueForAll(node => !zones.Contains(node.Zone) || nodes.Contains(node.Name));
         if (fillsZones && zones.Count <= MaxZones && nodes.Count < members.Count)
         {
-            return $"{Plurals.Noun(zones.Count, "zone")} {Names.And(zones)}";
+            return $"{Plurals.Noun(zones.Count, "zone")} {Names.Zones(zones)}";
         }
 
         var noun = known.Select(NounOf).Distinct().ToList() is [var only] ? only : "node";

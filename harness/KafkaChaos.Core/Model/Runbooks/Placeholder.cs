@@ -49,7 +49,7 @@ internal static class Placeholder
         return parts.Length == 1 ? ShellText.Quoted(word) : $"\"{string.Concat(escaped)}\"";
     }
 
-    private static string Prefix(Node node) => node.Name.ToUpperInvariant().Replace('-', '_');
+    private static string Prefix(Node node) => $"{(char.IsAsciiDigit(node.Name[0]) ? "NODE_" : "")}{PlaceNames.KeyOf(node.Name)}";
 
     private static Regex Pattern => field ??= new(@"\$\{([A-Z][A-Z0-9_]*):\?\}");
 

@@ -118,7 +118,8 @@ internal sealed class PlaceHarms(Topology topology, TopicAcks acks, IReadOnlyLis
         var key = (line.Unit, line.Place, harm.Unit, harm.Place);
         if (!_within.TryGetValue(key, out var isWithin))
         {
-            var own = topology.AtLaunch.Visible.Where(node => topology.PlaceOf(node, line.Unit) == line.Place);
+            var place = line.NamedAsIn(topology).Place;
+            var own = topology.AtLaunch.Visible.Where(node => topology.PlaceOf(node, line.Unit) == place);
             _within[key] = isWithin = line.IsIn(topology) && own.All(node => topology.PlaceOf(node, harm.Unit) == harm.Place);
         }
 

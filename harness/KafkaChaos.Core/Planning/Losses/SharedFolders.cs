@@ -8,7 +8,8 @@ internal sealed class SharedFolders(Topology topology)
     private readonly List<(List<string> Nodes, string? Place)> _groups =
     [
         .. from fact in topology.Original?.FactsOf(FactNames.SharedFolder) ?? []
-           let nodes = topology.Nodes.Select(node => node.Name).Intersect(fact.Value?.Split(',') ?? []).ToList()
+           let named = (fact.Value?.Split(',') ?? []).Select(name => topology.Resolve(Unit.Node, name))
+           let nodes = topology.Nodes.Select(node => node.Name).Intersect(named).ToList()
            where nodes.Count > 1
            select (nodes, fact.Place),
     ];

@@ -18,6 +18,7 @@ internal sealed class MovedNodes
         Match((node, other) => node.ExistingId == other.ExistingId && node.ExistingId is not null);
         Match((node, other) => node.Address.Host == other.Address.Host && node.Address.Host is not null);
         Match((node, other) => node.Name == other.Name);
+        Match((node, other) => node.HostName == other.HostName);
         Match((node, other) => node.Machine == other.Machine && node.Machine is not null);
         Match((_, _) => true);
 
@@ -25,10 +26,11 @@ internal sealed class MovedNodes
         foreach (var node in wanted.Nodes.Where(node => !_byWantedName.ContainsKey(node.Name)))
         {
             var alike = all.FindAll(other => other.Kind == node.Kind);
-            var name = all.Exists(other => other.Name == node.Name) ? $"{node.Name}-new" : node.Name;
+            var name = Free(node.Name);
             all.Add(_byWantedName[node.Name] = node with
             {
                 Name = name,
+                HostName = Free(node.HostName),
                 Id = alike.Select(other => other.Id).DefaultIfEmpty().Max() + 1,
                 ExistingId = NewId(node, alike, today, wanted),
                 Address = AddressOf(node with { Name = name }, alike),
@@ -39,6 +41,8 @@ internal sealed class MovedNodes
         _byWantedName = _byWantedName.ToDictionary(match => match.Key, match => shown[match.Value.Name]);
         (Leaving, Joining, Staying) = (Shown(unmatched), Shown(all.Skip(running.Count)), Shown(running.Except(unmatched)));
         Zones = [.. today.Zones.UnionBy(wanted.Zones, zone => zone.Name)];
+
+        string Free(string name) => all.Exists(other => other.Name == name || other.HostName == name) ? $"{name}-new" : name;
 
         List<Node> Shown(IEnumerable<Node> nodes) => [.. nodes.Select(node => shown[node.Name])];
 

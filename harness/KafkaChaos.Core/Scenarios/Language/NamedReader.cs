@@ -39,6 +39,12 @@ internal sealed class NamedReader<T>(string each, Reader<string> name, Reader<T>
         {
             var path = $"{key}.{entry.Key.Value}";
             var read = name.Read(entry.Key, path, reading) ?? new Placed<string>(entry.Key.Value, entry.Key);
+            if (read.Value != entry.Key.Value && map.Entries.Any(other => other.Key.Value == read.Value))
+            {
+                reading.Problems.Error(entry.Key.At, path, $"this is {read.Value}, which is here, too; keep one of the two");
+                continue;
+            }
+
             named.Add(new Named<T>(read, value.Read(entry.Value, path, reading)));
         }
 

@@ -38,7 +38,7 @@ internal sealed class DeploymentReader : SectionReader<Deployment>
 
     private static readonly Field<IReadOnlyList<Named<DeployedNode>>> Nodes = new(
         "nodes",
-        new NamedReader<DeployedNode>("ids and addresses", Words.Text("a node's name"), new DeployedNodeReader()),
+        new NamedReader<DeployedNode>("ids and addresses", new PlaceNameReader(Unit.Node), new DeployedNodeReader()),
         "The id and the address of each node.");
 
     internal override IReadOnlyList<Field> Fields { get; } = [Chroot, Quorum, ClientPort, Login, Operator, Nodes];

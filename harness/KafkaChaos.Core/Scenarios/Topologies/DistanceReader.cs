@@ -13,15 +13,16 @@ internal static class DistanceReader
         new ScalarReader<TimeSpan>("a round trip such as 2ms or 0.5ms", Parse, pattern: @"^[0-9]+(\.[0-9]+)?(ms|s)$"));
 
     /// <param name="read">Pairs, as written.</param>
-    /// <param name="sites">Every physical domain.</param>
+    /// <param name="places">With every site.</param>
     /// <param name="key">The path of the pairs.</param>
     /// <param name="problems">Gets what is wrong.</param>
-    internal static IReadOnlyList<SiteDistance> Of(IReadOnlyList<Named<TimeSpan>> read, List<string> sites, string key, Problems problems)
+    internal static IReadOnlyList<SiteDistance> Of(IReadOnlyList<Named<TimeSpan>> read, Places places, string key, Problems problems)
     {
+        var sites = places.DomainNames.ToList();
         var found = new List<SiteDistance>();
         foreach (var (name, value) in read)
         {
-            if (PairsIn(name.Value, sites).ToList() is not [var pair])
+            if (PairsIn(name.Value, sites, places.SiteAliases).ToList() is not [var pair])
             {
                 problems.Error(name.At, $"{key}.{name.Value}", $"expected two sites with a - between them, of {string.Join(", ", sites.Append(SiteDistance.Clients).Distinct())}", name.Value);
             }
@@ -39,10 +40,12 @@ internal static class DistanceReader
     }
 
     // The names of sites may have a - in them, too. Either order means the same.
-    private static IEnumerable<SiteDistance> PairsIn(string text, List<string> sites) =>
+    private static IEnumerable<SiteDistance> PairsIn(string text, List<string> sites, IReadOnlyList<SiteAlias> aliases) =>
         from place in Enumerable.Range(0, text.Length)
         where text[place] == '-'
-        let ends = new[] { text[..place], text[(place + 1)..] }.OrderBy(end => end == SiteDistance.Clients ? -1 : sites.IndexOf(end)).ToList()
+        let ends = new[] { text[..place], text[(place + 1)..] }
+            .Select(end => PlaceNames.Resolve(Unit.Domain, end, [], aliases))
+            .OrderBy(end => end == SiteDistance.Clients ? -1 : sites.IndexOf(end)).ToList()
         where ends[0] != ends[1] && sites.Contains(ends[1]) && (ends[0] == SiteDistance.Clients || sites.Contains(ends[0]))
         select new SiteDistance(ends[0], ends[1], default);
 

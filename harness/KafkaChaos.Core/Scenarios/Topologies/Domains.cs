@@ -1,3 +1,5 @@
+using KafkaChaos.Model;
+
 namespace KafkaChaos.Scenarios;
 
 /// <summary>Checks that physical domains hold every zone exactly once.</summary>
@@ -5,6 +7,16 @@ internal static class Domains
 {
     internal static Reader<IReadOnlyList<Named<IReadOnlyList<Placed<string>>>>> Reader { get; } =
         Groups.Reader("the zones in each domain", "a zone or a list of zones");
+
+    /// <summary>The names that their zones give the sites, unless a site has one as its own.</summary>
+    internal static List<SiteAlias> AliasesOf(IReadOnlyList<Named<IReadOnlyList<Placed<string>>>> domains) =>
+    [
+        .. from domain in domains.Index()
+           let zones = (domain.Item.Value?.Value ?? []).Select(zone => zone.Value).ToList()
+           from word in new[] { PlaceNames.LongSiteName(zones, domain.Index), PlaceNames.ShortSiteName(zones, domain.Index) }.Distinct()
+           where word == domain.Item.Name.Value || domains.All(other => other.Name.Value != word)
+           select new SiteAlias(word, domain.Item.Name.Value),
+    ];
 
     /// <summary>The domain of each zone that is in one.</summary>
     /// <param name="domains">As read; null where left out.</param>

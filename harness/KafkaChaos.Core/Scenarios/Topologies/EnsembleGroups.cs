@@ -10,12 +10,12 @@ internal static class EnsembleGroups
 
     internal static Field<IReadOnlyList<Named<IReadOnlyList<Placed<string>>>>> Groups { get; } = new(
         "groups",
-        new NamedReader<IReadOnlyList<Placed<string>>>("the voters of each group", Words.Name, new NamesReader("a voter or a list of voters")),
+        new NamedReader<IReadOnlyList<Placed<string>>>("the voters of each group", Words.Name, new NamesReader("a voter or a list of voters", new PlaceNameReader(Unit.Node))),
         "The groups of a hierarchical ensemble, with every voter in exactly one. A quorum is a majority of the "
         + "votes in a majority of the groups.");
 
     internal static Field<IReadOnlyList<Named<int>>> Weights { get; } = new(
-        "weights", new NamedReader<int>("votes", Words.NodeName, Units.Count(0, MostVotes)),
+        "weights", new NamedReader<int>("votes", new PlaceNameReader(Unit.Node, TeamNames.Name), Units.Count(0, MostVotes)),
             "The votes of each voter in a hierarchical ensemble. Default: 1.");
 
     internal static (IReadOnlyList<VoterGroup> Groups, IReadOnlyDictionary<string, int> Weights) Read(Section section)

@@ -5,8 +5,9 @@ internal static class Groups
 {
     /// <param name="members">What belongs to each, such as <c>the zones in each domain</c>.</param>
     /// <param name="member">One or more of them, in words.</param>
-    internal static Reader<IReadOnlyList<Named<IReadOnlyList<Placed<string>>>>> Reader(string members, string member) =>
-        new NamedReader<IReadOnlyList<Placed<string>>>(members, Words.PlaceName, new NamesReader(member));
+    /// <param name="name">Reads one of them; null if they are zones.</param>
+    internal static Reader<IReadOnlyList<Named<IReadOnlyList<Placed<string>>>>> Reader(string members, string member, Reader<string>? name = null) =>
+        new NamedReader<IReadOnlyList<Placed<string>>>(members, Words.PlaceName, new NamesReader(member, name));
 
     /// <summary>The group of each member that is in one; what is unknown or in two is reported.</summary>
     /// <param name="groups">As read.</param>

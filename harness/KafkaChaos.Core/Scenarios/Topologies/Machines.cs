@@ -1,9 +1,12 @@
+using KafkaChaos.Model;
+
 namespace KafkaChaos.Scenarios;
 
 /// <summary>Puts nodes on the machines that a topology names.</summary>
 internal static class Machines
 {
-    internal static Reader<IReadOnlyList<Named<IReadOnlyList<Placed<string>>>>> Reader { get; } = Groups.Reader("the nodes on each machine", "a node or a list of nodes");
+    internal static Reader<IReadOnlyList<Named<IReadOnlyList<Placed<string>>>>> Reader { get; } =
+        Groups.Reader("the nodes on each machine", "a node or a list of nodes", new PlaceNameReader(Unit.Node));
 
     /// <param name="places">With every node.</param>
     /// <param name="machines">As read.</param>

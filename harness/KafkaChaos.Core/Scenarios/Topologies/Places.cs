@@ -20,6 +20,9 @@ internal sealed record Places(IReadOnlyList<Zone> Zones, IReadOnlyList<Node> Nod
     /// <summary>Whether nobody has said which zones share a domain.</summary>
     internal bool HasUnknownDomains { get; init; }
 
+    /// <inheritdoc cref="Topology.SiteAliases"/>
+    internal IReadOnlyList<SiteAlias> SiteAliases { get; init; } = [];
+
     internal IReadOnlyList<string> ZoneNames => [.. Zones.Select(zone => zone.Name)];
 
     internal IReadOnlyList<string> DomainNames => [.. Zones.Select(zone => zone.Domain).Distinct()];
@@ -28,9 +31,9 @@ internal sealed record Places(IReadOnlyList<Zone> Zones, IReadOnlyList<Node> Nod
 
     internal IReadOnlyList<string> NodeNames => [.. Nodes.Select(node => node.Name)];
 
-    /// <summary>The name of each broker, by the name and by the id that it has in a cluster that exists.</summary>
+    /// <summary>The name of each broker, by its names and by the id that it has in a cluster that exists.</summary>
     internal IReadOnlyDictionary<string, string> BrokerWords => KnownWords.GetValue(Nodes, _ => Brokers
-        .SelectMany(broker => new[] { broker.Name, broker.ExistingId?.ToString(CultureInfo.InvariantCulture) }
+        .SelectMany(broker => new[] { broker.Name, broker.HostName, broker.ExistingId?.ToString(CultureInfo.InvariantCulture) }
             .OfType<string>().Select(word => (Word: word, broker.Name)))
         .DistinctBy(word => word.Word)
         .ToDictionary());

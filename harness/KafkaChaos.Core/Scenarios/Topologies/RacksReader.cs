@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using KafkaChaos.Model;
 
 namespace KafkaChaos.Scenarios;
 
@@ -8,7 +9,8 @@ internal sealed record Racks(bool AreThere, IReadOnlyList<Named<IReadOnlyList<Pl
 /// <summary>Reads the racks of brokers: <c>true</c> for their zones, <c>false</c> for none, or names with the brokers of each.</summary>
 internal sealed class RacksReader() : EitherReader<Racks>(Words.YesNo, Own)
 {
-    private static readonly Reader<IReadOnlyList<Named<IReadOnlyList<Placed<string>>>>> Own = Groups.Reader("the brokers in each rack", "a broker or a list of brokers");
+    private static readonly Reader<IReadOnlyList<Named<IReadOnlyList<Placed<string>>>>> Own =
+        Groups.Reader("the brokers in each rack", "a broker or a list of brokers", new PlaceNameReader(Unit.Node));
 
     internal override Placed<Racks>? Read(YamlNode node, string key, Reading reading) =>
         node is YamlMap ? Own.Read(node, key, reading) is { } named ? new(new Racks(true, named.Value), node) : null

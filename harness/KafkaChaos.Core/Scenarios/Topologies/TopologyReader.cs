@@ -67,7 +67,7 @@ internal sealed class TopologyReader : SectionReader<Topology>
 
     private static readonly Field<IReadOnlyList<Placed<string>>> Spare = new(
         SpareNodes.Key,
-        new NamesReader("a node, a zone, or a list of them"),
+        new NamesReader("a node, a zone, or a list of them", new PlaceNameReader(Unit.Node)),
         "Nodes, or all nodes of zones, that start only when a step adds them.");
 
     private static readonly Field<PlacedZooKeeper> ZooKeeper = new("zookeeper", new ZooKeeperReader(),
@@ -98,8 +98,8 @@ internal sealed class TopologyReader : SectionReader<Topology>
 
     internal override IReadOnlyList<Field> Fields { get; } =
     [
-        DomainsField, Distance, Unknown, Unconfirmed, UnconfirmedValues, Down, Zones, HostsField, MachinesField, Spare,
-        ZooKeeper, Kafka, Topics, Security, DeploymentField, Original, BrokerIds.Field,
+        DomainsField, Distance, Unknown, Unconfirmed, UnconfirmedValues, Down, Zones, TeamNames.Field, HostsField,
+        MachinesField, Spare, ZooKeeper, Kafka, Topics, Security, DeploymentField, Original, BrokerIds.Field,
     ];
 
     /// <summary>Whether a file's root is a topology; a scenario has its zones one level below.</summary>
@@ -127,7 +127,12 @@ internal sealed class TopologyReader : SectionReader<Topology>
         if (zones is not null)
         {
             var domainOf = Domains.OfZones(domains?.Value, zones.Value, section.KeyOf(DomainsField), problems);
-            section.Reading.Places = Places.Of(zones.Value, domainOf, zones.At, section.KeyOf(Zones), problems) with { HasUnknownDomains = unknown.Contains(Unit.Domain) };
+            section.Reading.Places = Places.Of(zones.Value, domainOf, zones.At, section.KeyOf(Zones), problems) with
+            {
+                HasUnknownDomains = unknown.Contains(Unit.Domain),
+                SiteAliases = Domains.AliasesOf(domains?.Value ?? []),
+            };
+            TeamNames.Assign(section, zones.Value);
         }
 
         var hosts = section.Get(HostsField)?.Value ?? [];
@@ -178,6 +183,7 @@ internal sealed class TopologyReader : SectionReader<Topology>
         {
             Deployment = deployment,
             Original = original,
+            SiteAliases = places.SiteAliases,
             Unknown = unknown,
             OwnTopics = section.Reading.StartsNothing ? own : [],
             HasUnknownVoters = unsaid.Contains(Voters),
@@ -188,7 +194,7 @@ internal sealed class TopologyReader : SectionReader<Topology>
             DownBrokers = down.Select(id => id.Value).ToArray(),
             Security = security is { Protocol: ClusterSecurity.None } ? null : security,
             Hosts = Hosts.Of(hosts, places.Zones, section.KeyOf(HostsField), problems),
-            Distances = DistanceReader.Of(distances, [.. places.DomainNames], section.KeyOf(Distance), problems),
+            Distances = DistanceReader.Of(distances, places, section.KeyOf(Distance), problems),
         };
     }
 

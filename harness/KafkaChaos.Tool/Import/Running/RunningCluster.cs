@@ -26,7 +26,7 @@ internal static class RunningCluster
             cluster.Say(Part.Kafka, "Only some of the brokers have a broker.rack, so Kafka can't spread replicas over racks.");
         }
 
-        cluster.Nodes.AddRange(brokers.Select((broker, place) => new FoundNode(broker.Name, broker.Role) { Id = told.Brokers[place].Id, Deployed = DeployedOf(told.Brokers[place]), Zone = broker.Zone, Machine = MachineOf(told.Brokers[place], told.Brokers) }));
+        cluster.Nodes.AddRange(brokers.Select((broker, place) => new FoundNode(broker.Name, broker.Role) { Id = told.Brokers[place].Id, KnownAs = broker.Name.Contains(':', StringComparison.Ordinal) ? null : broker.Name, Deployed = DeployedOf(told.Brokers[place]), Zone = broker.Zone, Machine = MachineOf(told.Brokers[place], told.Brokers) }));
         SharedSettings.Add(cluster, Part.Kafka, cluster.KafkaSettings, [.. brokers.Where(broker => broker.Settings.Count > 0)]);
         cluster.Kafkas.AddRange(brokers);
         cluster.Implied = told.Brokers.SelectMany(broker => broker.Secrets).Distinct()
@@ -108,6 +108,7 @@ internal static class RunningCluster
         cluster.Nodes.AddRange(voters.Where(voter => voters == asked || !combined.Select(Text).Contains(voter.Id))
             .Select(voter => new FoundNode(voter.Host.Length == 0 || voters.Count(other => other.Host == voter.Host) > 1 ? $"controller-{voter.Id}" : voter.Host, NodeRole.Controller)
             {
+                KnownAs = voter.Host.Length == 0 ? null : voter.Host,
                 Machine = voter.Host.Length == 0 ? null : voter.Host,
                 Deployed = voters == asked ? Deployments.Unknown : Deployments.OfVoter(voter),
             }));
@@ -200,7 +201,7 @@ internal static class RunningCluster
         var missing = told.Topics.SelectMany(topic => topic.Replicas).SelectMany(row => row).Distinct().Except(told.Brokers.Select(broker => broker.Id)).Order().ToList();
         if (missing.Count > 0)
         {
-            cluster.Nodes.AddRange(missing.Select(id => new FoundNode($"broker-{id}", NodeRole.Broker) { Id = id, IsDown = true }));
+            cluster.Nodes.AddRange(missing.Select(id => new FoundNode($"broker-{id}", NodeRole.Broker) { Id = id, IsDown = true, KnownAs = null }));
             cluster.Say(Part.Zones, $"{(missing.Count == 1 ? "Broker" : "Brokers")} {string.Join(", ", missing)} should have copies of partitions, and {(missing.Count == 1 ? "is" : "are")} down. The plan counts as if {(missing.Count == 1 ? "it" : "they")} ran. Import again when that is fixed.");
         }
     }

@@ -65,8 +65,9 @@ internal static class MoveLayout
 
     public static YamlMap WithNode(YamlMap layout, Node node, YamlMap entry)
     {
+        entry = node.HostName == node.Name ? entry : Set(entry, NodeReader.ShownAs.Name, _ => Name(node.Name));
         layout = Set(layout, "zones", zones => Set(Map(zones), node.Zone, zone =>
-            Set(Map(zone), ZoneReader.Nodes.Name, named => Set(Map(named), node.Name, _ => entry))));
+            Set(Map(zone), ZoneReader.Nodes.Name, named => Set(Map(named), node.HostName, _ => entry))));
         return node.Machine is not { } machine
             ? layout
             : Set(layout, "machines", machines =>
@@ -80,6 +81,6 @@ internal static class MoveLayout
     private static YamlMap EntryOf(Layout wanted, Node node)
     {
         var named = ValueOf(ValueOf(ValueOf(wanted.Topology, "zones"), node.Zone), ZoneReader.Nodes.Name);
-        return Set(Without(Map(ValueOf(named, node.Name)), "id"), "is", _ => YamlScalar.Of(RoleWords.Word(node.Role)));
+        return Set(Without(Map(ValueOf(named, node.HostName)), "id", NodeReader.ShownAs.Name), "is", _ => YamlScalar.Of(RoleWords.Word(node.Role)));
     }
 }

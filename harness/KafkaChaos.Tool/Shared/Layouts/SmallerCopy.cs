@@ -42,7 +42,7 @@ internal sealed class SmallerCopy
 
     private Topology? Find()
     {
-        var fewest = _brokers.ToDictionary(zone => zone.Key, zone => 1 + Math.Max(0, zone.Value.FindLastIndex(broker => _named.Contains(broker.Name))));
+        var fewest = _brokers.ToDictionary(zone => zone.Key, zone => 1 + Math.Max(0, zone.Value.FindLastIndex(broker => _named.Overlaps([broker.Name, broker.HostName]))));
         foreach (var sizes in Sizes().Select(sizes => sizes.ToDictionary(zone => zone.Key, zone => Math.Max(zone.Value, fewest[zone.Key]))))
         {
             if (With(sizes) is { } copy)

@@ -22,25 +22,27 @@ internal sealed class TopologyCut(Topology copy)
 
     private YamlNode ZoneOf(string zone, YamlNode nodes)
     {
-        var its = copy.Nodes.Where(node => node.Zone == zone).ToDictionary(node => node.Name);
+        var its = copy.Nodes.Where(node => node.Zone == zone).ToDictionary(node => node.HostName);
         var named = (nodes as YamlMap)?.Entries.FirstOrDefault(entry => entry.Key.Value == ZoneReader.Nodes.Name)?.Value is YamlMap map ? map.Entries.Select(entry => entry.Key.Value).ToHashSet() : [];
         return Each(nodes, (key, value) => key switch
         {
             "kafka" when value is YamlList ids => List(ids.Items.Where(id => its.ContainsKey($"{RoleWords.Word(NodeRole.Broker)}-{id.Said}"))),
-            "kafka" => Number(its.Values.Count(node => node.Role == NodeRole.Broker && !named.Contains(node.Name))),
+            "kafka" => Number(its.Values.Count(node => node.Role == NodeRole.Broker && !named.Contains(node.HostName))),
             _ when key == ZoneReader.Nodes.Name => its.Keys.Any(named.Contains) ? Each(value, (name, node) => its.ContainsKey(name) ? WithoutHardware(node) : null) : null,
             _ => value,
         });
     }
 
+    private bool IsKept(string name) => copy.Nodes.Any(node => node.Name == name || node.HostName == name);
+
     private YamlMap? LeftByName(YamlNode nodes) =>
-        Each(nodes, (name, node) => copy.Nodes.Any(kept => kept.Name == name) ? node : null) is YamlMap { Entries.Count: > 0 } left
+        Each(nodes, (name, node) => IsKept(name) ? node : null) is YamlMap { Entries.Count: > 0 } left
             ? left
             : null;
 
     // Of names with nodes, those that have any left.
     private YamlNode Left(YamlNode groups) => Each(groups, (_, nodes) =>
-        (nodes is YamlList list ? list.Items : [nodes]).Where(node => copy.Nodes.Any(left => left.Name == ((YamlScalar)node).Value)).ToList() is { Count: > 0 } left ? List(left) : null);
+        (nodes is YamlList list ? list.Items : [nodes]).Where(node => IsKept(((YamlScalar)node).Value)).ToList() is { Count: > 0 } left ? List(left) : null);
 
     private static YamlNode TopicOf(TopicLayout topic, YamlNode layout) => Each(layout, (key, value) => key switch
     {

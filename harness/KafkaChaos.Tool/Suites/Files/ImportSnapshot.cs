@@ -158,7 +158,8 @@ internal sealed class ImportSnapshot
             return [];
         }
 
-        return LayoutFacts.Changes(Compared(Saved), Compared(today), LayoutFacts.PlacesOf(today));
+        var saved = WithSites(Saved, site => today.Resolve(Unit.Domain, LongNameIn(Saved, site)));
+        return LayoutFacts.Changes(Compared(saved), Compared(today), LayoutFacts.PlacesOf(today));
 
         Dictionary<string, string> Compared(Topology topology) =>
             FactsOf(topology).Where(fact => !onlyDeciding || Decides(fact.Key)).ToDictionary();
@@ -195,9 +196,16 @@ internal sealed class ImportSnapshot
         return facts;
     }
 
+    // A site's name is no fact of the files, so sites are compared by their zones.
+    private static string LongNameIn(Topology topology, string site) =>
+        topology.SiteAliases.FirstOrDefault(alias => alias.Site == site)?.Word ?? site;
+
+    private static Topology WithSites(Topology topology, Func<string, string> rename) =>
+        topology with { Zones = [.. topology.Zones.Select(zone => zone with { Domain = rename(zone.Domain) })] };
+
     private static string ChecksumOf(Topology topology)
     {
-        var lines = FactsOf(topology).Select(fact => $"{fact.Key}={fact.Value}").Order(StringComparer.Ordinal);
+        var lines = FactsOf(WithSites(topology, site => LongNameIn(topology, site))).Select(fact => $"{fact.Key}={fact.Value}").Order(StringComparer.Ordinal);
         return Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\n', lines))))[..ChecksumLength];
     }
 

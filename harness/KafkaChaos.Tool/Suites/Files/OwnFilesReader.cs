@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using KafkaChaos.Importing;
 using KafkaChaos.Scenarios;
@@ -11,7 +12,7 @@ internal sealed class OwnFilesReader : SectionReader<OwnFiles>
 
     private static readonly Field<IReadOnlyList<Placed<string>>> Files = new("import", new NamesReader("a file or a list of files"), "The files that describe your cluster, relative to this file.", Required: true);
     private static readonly Field<string> Name = new("name", Words.Text("a name"), "What results call this topology; left out, the name of the first file.");
-    private static readonly Field<IReadOnlyList<string>> SameSite = new("same-site", new SitesReader(), "Zones that share a site: [a, b]. Several sites: [[a, b], [c, d]]. none: each zone is a site of its own.");
+    private static readonly Field<IReadOnlyList<string>> SameSite = new("same-site", new SitesReader(), "Zones that share a site: [a, b]. With its name: { east: [a, b] }. Several sites: [[a, b], [c, d]]. none: each zone is a site of its own.");
     private static readonly Field<IReadOnlyList<string>> Zones = new("zones", new ZonesReader(), "Zones over which nodes are spread whose zone the files don't say, or a map with the zone of single nodes.");
     private static readonly Field<string> OneCluster = new("cluster", Words.Text("the name of a cluster"), "Which of several clusters: its name, or that of a node.");
     private static readonly Field<int> Brokers = new("brokers", Units.Count(1, MostNodes), "How many brokers there are, where the files don't say.");
@@ -67,16 +68,13 @@ internal sealed class OwnFilesReader : SectionReader<OwnFiles>
     private static IEnumerable<(string Key, string Value)> EntriesOf(OwnFiles files)
     {
         var answers = files.Answers;
-        var sites = answers.SameSite.Select(site => ListOf(site.Split(',', StringSplitOptions.TrimEntries)))
-            .OfType<string>()
-            .ToList();
         (Field Field, string? Value)[] entries =
         [
             (Files, ListOf(files.Paths)),
             (Exclude, ListOf(answers.Excluded)),
             (Name, WordOf(files.Name)),
             (Zones, ListOf(answers.Zones)),
-            (SameSite, sites.Count > 1 ? YamlText.List(sites) : sites.SingleOrDefault()),
+            (SameSite, SitesReader.Write(answers.SameSite)),
             (Machines, ListOf(answers.Machines)),
             (OneCluster, WordOf(answers.Cluster)),
             (Brokers, WordOf(answers.Brokers)),
@@ -119,13 +117,35 @@ internal sealed class OwnFilesReader : SectionReader<OwnFiles>
 }
 
 /// <summary>Reads which zones share a building.</summary>
-internal sealed class SitesReader() : EitherReader<IReadOnlyList<string>>(One, Several)
+internal sealed class SitesReader() : Reader<IReadOnlyList<string>>
 {
     private static readonly NamesReader One = new("none, or the zones of a site");
     private static readonly ListReader<IReadOnlyList<Placed<string>>> Several = new("the zones of each site", One);
+    private static readonly NamedReader<IReadOnlyList<Placed<string>>> Named = new("the zones of each site", Words.PlaceName, One);
+
+    internal override string Expected => $"{One.Expected}, {Several.Expected}, or {Named.Expected}";
+
+    /// <returns>Null if there are none.</returns>
+    public static string? Write(IReadOnlyList<string> values)
+    {
+        var sites = SiteAnswers.Parse(values).FindAll(site => site.Zones.Count > 0);
+        var lists = sites.ConvertAll(site => YamlText.List(site.Zones.Select(YamlText.Word)));
+        return sites.TrueForAll(site => site.Name is null) ? lists.Count > 1 ? YamlText.List(lists) : lists.SingleOrDefault()
+            : sites.TrueForAll(site => site.Name is not null) ? YamlText.Map(sites.Select(site => site.Name!).Zip(lists))
+            : YamlText.List(sites.Select(site => YamlText.Word($"{site.Name}={string.Join(',', site.Zones)}".TrimStart('='))));
+    }
+
+    internal override JsonObject Schema(Definitions definitions) =>
+        Shape.AnyOf(One.Schema(definitions), Several.Schema(definitions), Named.Schema(definitions));
 
     internal override Placed<IReadOnlyList<string>>? Read(YamlNode node, string key, Reading reading)
     {
+        if (node is YamlMap)
+        {
+            var named = Named.Read(node, key, reading)?.Value.Where(site => site.Value is not null);
+            return new([.. named!.Select(site => $"{site.Name.Value}={string.Join(',', WordsOf(site.Value!))}")], node);
+        }
+
         if (node is YamlList { Items: [YamlList, ..] })
         {
             var sites = Several.Read(node, key, reading)?.Value;

@@ -140,9 +140,9 @@ internal static class KafkaConfiguration
 
     // A directory id is any 16 bytes in base64.
     internal static string Founders(Topology topology, int port) => string.Join(
-        ',', topology.AtLaunch.Controllers.Select(voter => $"{voter.Id}@{voter.Name}:{port}:kafkachaos-{voter.Id:D10}A"));
+        ',', topology.AtLaunch.Controllers.Select(voter => $"{voter.Id}@{voter.HostName}:{port}:kafkachaos-{voter.Id:D10}A"));
 
-    private static string AddressOf(Node controller) => $"{controller.Name}:{NodeConfiguration.ControllerPort}";
+    private static string AddressOf(Node controller) => $"{controller.HostName}:{NodeConfiguration.ControllerPort}";
 
     // Without a log configuration, for it would log every setting at every start on a new disk.
     internal static string[] Format(NodeImage image, string version, IReadOnlyList<string> heap, string? level) =>
@@ -159,7 +159,7 @@ internal static class KafkaConfiguration
         var port = topology.FollowsUpgradeRunbook
             ? ZooKeeperClientConfiguration.Of(topology).Port
             : NodeConfiguration.ZooKeeperPort;
-        return string.Join(',', topology.Ensemble.Select(member => $"{member.Name}:{port}"));
+        return string.Join(',', topology.Ensemble.Select(member => $"{member.HostName}:{port}"));
     }
 
     private static string Roles(Node node) => node.Role switch

@@ -207,7 +207,7 @@ internal sealed record NodeConfiguration(IReadOnlyDictionary<string, string> Fil
         foreach (var member in topology.Ensemble)
         {
             var role = member.Role == NodeRole.Observer ? ":observer" : "";
-            lines[$"server.{member.Id}"] = $"{member.Name}:{QuorumPort}:{ElectionPort}{role}{clientPort}";
+            lines[$"server.{member.Id}"] = $"{member.HostName}:{QuorumPort}:{ElectionPort}{role}{clientPort}";
         }
 
         if (node.Role == NodeRole.Observer)

@@ -27,12 +27,12 @@ internal sealed class ClusterLaunch
     public ClusterLaunch(LaunchPlan plan, RunHosts hosts, RunNetwork network, RunIdentity run, RunLock held)
     {
         (_hosts, _network, _run, _lock, _exporter) = (hosts, network, run, held, plan.Exporter);
-        _addresses = plan.Topology.Nodes.Index().ToDictionary(node => node.Item.Name, node => network.Address(node.Index));
+        _addresses = plan.Topology.Nodes.Index().ToDictionary(node => node.Item.HostName, node => network.Address(node.Index));
 
         // The layout of a cluster that exists can be launched, too. It then gets the defaults of a run.
         _topology = EnsembleSecurity.WithSecrets(plan.Topology with { Exists = false }, _addresses);
         var kafkas = _topology.Nodes.Where(node => node.Kind == NodeKind.Kafka)
-            .Select(node => KeyValuePair.Create(node.Name, _addresses[node.Name]));
+            .Select(node => KeyValuePair.Create(node.HostName, _addresses[node.HostName]));
         _logins = _topology.Security is { } security ? new(security, kafkas) : null;
         _sandboxes = hosts.All.ToDictionary(
             host => host.Engine,
@@ -83,7 +83,7 @@ internal sealed class ClusterLaunch
     private async Task WriteUsersAsync(IEnumerable<Task> voters, CancellationToken token)
     {
         await Task.WhenAll(voters);
-        var servers = _topology.AtLaunch.Ensemble.Select(node => $"{_addresses[node.Name]}:{NodeConfiguration.ZooKeeperPort}");
+        var servers = _topology.AtLaunch.Ensemble.Select(node => $"{_addresses[node.HostName]}:{NodeConfiguration.ZooKeeperPort}");
         await ZooKeeperUsers.WriteAsync(string.Join(',', servers), _topology, _logins, token);
     }
 
@@ -115,7 +115,7 @@ internal sealed class ClusterLaunch
         var sandbox = await _sandboxes[engine].StartAsync(node, image, labels, token);
         var group = ControlGroups.ParentOf(_run, site, node.Zone, engine.SystemdDriver);
         var disk = Disks.GetValueOrDefault(node.Name);
-        return new(engine, node, _topology, _addresses[node.Name], sandbox.Id, group, disk, labels, _run)
+        return new(engine, node, _topology, _addresses[node.HostName], sandbox.Id, group, disk, labels, _run)
         {
             Exporter = _exporter,
             Logins = _logins,

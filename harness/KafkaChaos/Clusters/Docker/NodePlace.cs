@@ -37,5 +37,5 @@ internal sealed record NodePlace(
     /// <param name="image">What it runs.</param>
     /// <param name="number">From 1, how many the node has had with it: the engine wants a name for each.</param>
     public IContainer Container(NodeImage image, int number) =>
-        NodeContainers.Process(this, image, number == 1 ? $"{Run.Name}-{Node.Name}" : string.Create(System.Globalization.CultureInfo.InvariantCulture, $"{Run.Name}-{Node.Name}-{number}"));
+        NodeContainers.Process(this, image, number == 1 ? $"{Run.Name}-{Node.HostName}" : string.Create(System.Globalization.CultureInfo.InvariantCulture, $"{Run.Name}-{Node.HostName}-{number}"));
 }

@@ -69,8 +69,8 @@ internal sealed class Sandboxes(DockerEngine engine, RunIdentity run, RunNetwork
             image = new NodeImage(AgentImage.Name, "the agent", [], null) { HasNetworkTools = true };
         }
 
-        var common = hosts.Aggregate(NodeContainers.Common(engine, image, name, labels).WithHostname(node.Name), (sum, host) => sum.WithExtraHost(host.Key, host.Value));
-        var address = hosts[node.Name];
+        var common = hosts.Aggregate(NodeContainers.Common(engine, image, name, labels).WithHostname(node.HostName), (sum, host) => sum.WithExtraHost(host.Key, host.Value));
+        var address = hosts[node.HostName];
         if (network.Bridge is { } bridge && image.HasNetworkTools && Refusal is null && EngineFacts.LetsContainersLink([.. engine.Info.SecurityOptions ?? []]))
         {
             var own = common
@@ -122,7 +122,7 @@ internal sealed class Sandboxes(DockerEngine engine, RunIdentity run, RunNetwork
         return new Look(true, "");
     }, token);
 
-    private static string NameOf(RunIdentity run, Node node) => $"{run.Name}-{node.Name}-sandbox";
+    private static string NameOf(RunIdentity run, Node node) => $"{run.Name}-{node.HostName}-sandbox";
 
     // By one request that lasts: to ask again and again took the engine longer than the link.
     private async Task<string?> RefusalAsync(string container, CancellationToken token)

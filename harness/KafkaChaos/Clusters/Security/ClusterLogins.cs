@@ -17,7 +17,7 @@ internal sealed class ClusterLogins
     private readonly Dictionary<string, KeyedCertificate> _certificates;
 
     /// <param name="security">Of the topology.</param>
-    /// <param name="nodes">The names of brokers and controllers, with their addresses.</param>
+    /// <param name="nodes">The host names of brokers and controllers, with their addresses.</param>
     public ClusterLogins(ClusterSecurity security, IEnumerable<KeyValuePair<string, string>> nodes)
     {
         using var certificates = new RunCertificates();
@@ -49,7 +49,7 @@ internal sealed class ClusterLogins
     /// <summary>How KafkaChaos and the clients of a load reach the brokers.</summary>
     public ClusterAccess Access(string bootstrap) => new(bootstrap) { Security = SecurityOf(Own), Load = new(PrincipalOf(Load), SecurityOf(Load)) };
 
-    public KeyedCertificate CertificateOf(Node node) => _certificates[node.Name];
+    public KeyedCertificate CertificateOf(Node node) => _certificates[node.HostName];
 
     private string PrincipalOf(string name) => _security.Mechanism is null ? CertifiedAs(name) : $"User:{name}";
 

@@ -27,7 +27,8 @@ internal static class EnsembleSecurity
         using var certificates = new RunCertificates();
         var stores =
             from owner in ensemble.KeyStores.Count > 0 ? ensemble.Settings.Keys.Append(User) : []
-            let issued = certificates.Issue(owner, addresses.GetValueOrDefault(owner), ensemble.NeedsRsa)
+            let host = topology.Ensemble.FirstOrDefault(server => server.Name == owner)?.HostName ?? owner
+            let issued = certificates.Issue(host, addresses.GetValueOrDefault(host), ensemble.NeedsRsa)
             select (owner, $"{issued.Key}\n{issued.Certificate}\n");
         var secrets = new EnsembleSecrets
         {

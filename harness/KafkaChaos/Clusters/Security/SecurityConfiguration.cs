@@ -165,7 +165,7 @@ internal sealed class SecurityConfiguration
     {
         // Nodes take the first.
         lines["controller.listener.names"] = $"QUORUM,{lines["controller.listener.names"]}";
-        lines["controller.quorum.voters"] = string.Join(',', topology.Controllers.Select(one => $"{NodeConfiguration.Text(one.Id)}@{one.Name}:{NodeConfiguration.Text(QuorumPort)}"));
+        lines["controller.quorum.voters"] = string.Join(',', topology.Controllers.Select(one => $"{NodeConfiguration.Text(one.Id)}@{one.HostName}:{NodeConfiguration.Text(QuorumPort)}"));
         lines["listener.security.protocol.map"] += ",QUORUM:SSL";
         lines["listener.name.quorum.ssl.client.auth"] = "required";
         if (node.IsController)

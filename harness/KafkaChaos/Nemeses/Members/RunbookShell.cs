@@ -139,8 +139,8 @@ internal sealed class RunbookShell(ICluster cluster, long throttle, string? clus
         {
             // A run's brokers advertise their addresses, and its voters know each other by name.
             values[Placeholder.IdOf(node.Node)] = $"{node.Node.Id}";
-            values[Placeholder.HostOf(node.Node, forClients: false)] = node.Name;
-            values[Placeholder.HostOf(node.Node, forClients: true)] = node.Node.IsBroker ? node.Endpoint.Split(':')[0] : node.Name;
+            values[Placeholder.HostOf(node.Node, forClients: false)] = node.Node.HostName;
+            values[Placeholder.HostOf(node.Node, forClients: true)] = node.Node.IsBroker ? node.Endpoint.Split(':')[0] : node.Node.HostName;
         }
 
         return cluster.Topology.FollowsUpgradeRunbook ? Defaults.Over(values, OfUpgrade(cluster.Topology)) : values;

@@ -33,7 +33,7 @@ internal sealed class ZooKeeperVoters(MemberWork work) : IVoterChanges
         await StartAsync(step, joining, ListOf([.. work.Voters, .. joining]));
         var ports = $"{NodeConfiguration.QuorumPort}:{NodeConfiguration.ElectionPort}:participant;{NodeConfiguration.ZooKeeperPort}";
         var request = "reconfig"
-            + (joining is [var joins] ? $" -add server.{joins.Node.Id}={joins.Name}:{ports}" : "")
+            + (joining is [var joins] ? $" -add server.{joins.Node.Id}={joins.Node.HostName}:{ports}" : "")
             + (leaving is [var leaves] ? $" -remove {leaves.Node.Id}" : "");
         var asked = work.AnyUp(work.Voters.OrderBy(leaving.Contains), "voter");
 

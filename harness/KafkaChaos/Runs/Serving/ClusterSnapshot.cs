@@ -24,9 +24,13 @@ public sealed record ClusterSnapshot(
     /// <summary>The voters that take no part in the quorum. A combined node votes long before its broker is up.</summary>
     internal IReadOnlyList<string> AbsentVoters { get; private init; } = [];
 
+    /// <summary>Knows the generated names of the nodes; null unless a test has asked for it.</summary>
+    internal Topology? Topology { private get; init; }
+
     /// <summary>The node with a name, such as <c>kafka-a-1</c>.</summary>
     /// <exception cref="KeyNotFoundException">There is none.</exception>
     public NodeSnapshot Node(string? name) => Nodes.FirstOrDefault(node => node.Name == name)
+        ?? Nodes.FirstOrDefault(node => name is not null && Topology?.Resolve(Unit.Node, name) == node.Name)
         ?? throw new KeyNotFoundException(
             $"There is no node {name}. The nodes are {string.Join(", ", Nodes.Select(node => node.Name))}.");
 

@@ -28,7 +28,7 @@ internal static class NodeRights
 
     /// <summary>As whom nodes log in with a certificate.</summary>
     public static IEnumerable<string> Certified(Topology topology, IEnumerable<Node> nodes) =>
-        topology.Security is { Encrypts: true } ? nodes.Select(node => ClusterLogins.CertifiedAs(node.Name)) : [Anonymous];
+        topology.Security is { Encrypts: true } ? nodes.Select(node => ClusterLogins.CertifiedAs(node.HostName)) : [Anonymous];
 
     private static string? SettingOf(Topology topology, string key) =>
         topology.Brokers.FirstOrDefault()?.Installation?.Settings.GetValueOrDefault(key);

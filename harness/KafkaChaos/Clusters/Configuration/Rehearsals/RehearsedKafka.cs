@@ -78,7 +78,7 @@ internal sealed class RehearsedKafka
 
     private void AddPlaces(Dictionary<string, string> lines)
     {
-        var controllers = _topology.Controllers.Select(voter => (voter.Id, Address: $"{voter.Name}:{QuorumPort}")).ToList();
+        var controllers = _topology.Controllers.Select(voter => (voter.Id, Address: $"{voter.HostName}:{QuorumPort}")).ToList();
         (string Key, string Value)[] addresses =
         [
             (MigrationSettings.Connect, KafkaConfiguration.ZooKeeperConnect(_topology) + _topology.Deployment.ChrootOfRun),
@@ -122,7 +122,7 @@ internal sealed class RehearsedKafka
 
         // A listener that names its host advertises that, too. Voters know each other by name.
         var endpoints = ports.Select(port =>
-            $"{port.Key}://{(ofControllers.Contains(port.Key) ? _node.Name : address)}:{port.Value}");
+            $"{port.Key}://{(ofControllers.Contains(port.Key) ? _node.HostName : address)}:{port.Value}");
         lines["listeners"] = string.Join(',', endpoints);
         lines[BrokerListeners.ProtocolMap] = string.Join(',', protocols.Select(entry => $"{entry.Key}:{entry.Value}"));
     }

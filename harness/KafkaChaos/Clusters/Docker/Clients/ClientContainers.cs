@@ -67,7 +67,7 @@ internal sealed class ClientContainers(
             .SelectMany((place, index) =>
                 place.Aliases.Prepend(place.Host).Select(name => (Name: name, Address: network.Address(taken + index))))
             .Concat(otherHosts)
-            .Concat(nodes.Select(node => (node.Name, node.Address)))
+            .Concat(nodes.Select(node => (Name: node.Node.HostName, node.Address)))
             .DistinctBy(host => host.Name)
             .ToDictionary();
         var sandboxes = new Sandboxes(engine, run, network, hosts);

@@ -47,16 +47,18 @@ internal sealed class HostsFiles(Cluster cluster, RunAgents agents) : INodeNames
         IReadOnlyCollection<string> hidden, IReadOnlyList<string> asked, CancellationToken cancellationToken)
     {
         var lines = cluster.Nodes.Where(node => !hidden.Contains(node.Name))
-            .Select(node => $"{node.CurrentAddress} {node.Name}\n");
+            .Select(node => $"{node.CurrentAddress} {node.Node.HostName}\n");
         var hosts = $"127.0.0.1 localhost\n::1 localhost ip6-localhost\n{string.Concat(lines)}";
-        var answers = await OnEachNodeAsync($"{Publish}\n{LookUp}", [hosts, .. asked], cancellationToken);
+        var answers = await OnEachNodeAsync($"{Publish}\n{LookUp}", [hosts, .. asked.Select(HostNameOf)], cancellationToken);
         return asked.Index().ToDictionary(
             name => name.Item,
             name => answers.ToDictionary(answer => answer.Asker, answer => answer.Addresses[name.Index]));
     }
 
     public async Task<Dictionary<string, string>> LookUpAsync(string name, CancellationToken cancellationToken) =>
-        (await OnEachNodeAsync(LookUp, [name], cancellationToken)).ToDictionary(answer => answer.Asker, answer => answer.Addresses[0]);
+        (await OnEachNodeAsync(LookUp, [HostNameOf(name)], cancellationToken)).ToDictionary(answer => answer.Asker, answer => answer.Addresses[0]);
+
+    private string HostNameOf(string node) => cluster[node].Node.HostName;
 
     private Task<(string Asker, string[] Addresses)[]> OnEachNodeAsync(
         string script, IReadOnlyList<string> arguments, CancellationToken cancellationToken) =>
