@@ -69,7 +69,7 @@ internal sealed class HtmlRenderer(Func<string, string> encode)
     private string Element(string name, Phrase phrase, string mark = "", string attributes = "")
     {
         var text = phrase.Link is { } path ? $"<a href=\"{Html.Address(path)}\">{Html.Text(phrase.Text)}</a>" : encode(phrase.Text);
-        return $"<{name}{attributes}{ClassOf(phrase)}>{mark}{text}</{name}>";
+        return $"<{name}{attributes}{ClassOf(phrase)}>{mark}{text}{phrase.Picture}</{name}>";
     }
 
     private static string ClassOf(Phrase phrase) =>

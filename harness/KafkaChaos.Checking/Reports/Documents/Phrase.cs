@@ -20,6 +20,9 @@ internal enum Emphasis
 /// <param name="Link">A file, by its path from the page's folder. Only a page leads there.</param>
 internal sealed record Phrase(string Text, Emphasis Emphasis = Emphasis.Plain, string? Link = null)
 {
+    /// <summary>A small drawing after the text, such as <see cref="Html.Bar"/>. Only a page shows it.</summary>
+    public string Picture { get; init; } = "";
+
     [return: NotNullIfNotNull(nameof(text))]
     public static implicit operator Phrase?(string? text) => text is null ? null : new(text);
 

@@ -43,6 +43,11 @@ internal static class Html
     public static string UntestedMark =>
         $"""<svg class="mark untested" viewBox="0 0 24 24" role="img" aria-label="{VerdictWords.NotTested}"><path d="M5 12h14"/></svg>""";
 
+    /// <summary>A bar beside a figure. Both shares are of the largest figure, and the part is gray.</summary>
+    public static string Bar(double share, double part = 0) => string.Create(
+        CultureInfo.InvariantCulture,
+        $"""<svg class="share" viewBox="0 0 100 8" aria-hidden="true"><rect width="{100 * share:0.#}" height="8"/><rect width="{100 * part:0.#}" height="8"/></svg>""");
+
     private static string Mark(Verdict verdict, string label, string? style = null)
     {
         var sign = verdict switch
