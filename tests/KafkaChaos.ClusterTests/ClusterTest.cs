@@ -111,7 +111,7 @@ public abstract class ClusterTest
         try
         {
             // It has said all that it had to before the verdict is written.
-            using var view = new PlainProgress(output);
+            using var view = new PlainProgress(output) { IsVerbose = true };
             result = await Run.ExecuteAsync(scenario, new RunOptions(Runs, ToolProcess.Home, Keep: false, agent, ToolProcess.Watcher), view, CancellationToken.None);
         }
         catch (EnvironmentException refused)

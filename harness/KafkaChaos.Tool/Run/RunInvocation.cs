@@ -103,7 +103,7 @@ internal sealed class RunInvocation(ParseResult parsed, SharedRunOptions shared)
         var spread = plan.IsSpread
             ? new SpreadProgress(plan, Options.Runs, Console.Error) { IsVerbose = shared.Result.AreVerbose(parsed) }
             : null;
-        return await BatchRunner.RunAsync(plan, Options, parsed.CommandResult.Command, spread, token);
+        return await BatchRunner.RunAsync(plan, Options, parsed, spread, token);
     }
 
     public async Task<int> ShowAsync(BatchPlan plan, BatchResult result)
@@ -171,7 +171,7 @@ internal sealed class RunInvocation(ParseResult parsed, SharedRunOptions shared)
     private async Task<RunResult> WithProgressAsync(Func<IProgressView, Task<RunResult>> execute)
     {
         RunResult result;
-        using (var view = ProgressView.Create())
+        using (var view = ProgressView.Create(shared.Result.AreVerbose(parsed)))
         {
             result = await execute(view);
         }

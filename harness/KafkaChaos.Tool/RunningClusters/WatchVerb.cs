@@ -36,7 +36,7 @@ internal static class WatchVerb
         verb.SetAction(async (parsed, token) =>
         {
             // A command writes to the same terminal, which a panel would paint over.
-            var view = new PlainProgress(Console.Error);
+            var view = new PlainProgress(Console.Error) { IsVerbose = result.AreVerbose(parsed) };
             var change = new WatchedChange(parsed.GetValue(command)!, view.Say);
             using var stop = new CancellationTokenSource();
             var interrupts = 0;

@@ -9,12 +9,12 @@ internal static class BatchRunner
 {
     /// <param name="plan">What is run.</param>
     /// <param name="options">Of each run.</param>
-    /// <param name="verb">For messages.</param>
+    /// <param name="parsed">The command line.</param>
     /// <param name="spread">Null unless the batch compares layouts.</param>
     /// <param name="token">Ends the batch with what ran.</param>
     /// <exception cref="EnvironmentException">There is no engine that a run could use, so that none would start.</exception>
     public static async Task<BatchResult> RunAsync(
-        BatchPlan plan, RunOptions options, Command verb, SpreadProgress? spread, CancellationToken token)
+        BatchPlan plan, RunOptions options, ParseResult parsed, SpreadProgress? spread, CancellationToken token)
     {
         if (plan.Shard is not null)
         {
@@ -31,9 +31,12 @@ internal static class BatchRunner
         spread?.Begin();
         var kept = (IReadOnlyList<NextStep>)[];
         var (isAlone, error) = (plan.AtOnce == 1, Console.Error);
-        var runOne = Runner(options, verb, number =>
+        var isVerbose = Details.AreWanted(parsed);
+        var runOne = Runner(options, parsed.CommandResult.Command, number =>
         {
-            var view = isAlone ? ProgressView.Create() : new PlainProgress(error) { Label = LabelOf(number) };
+            var view = isAlone
+                ? ProgressView.Create(isVerbose)
+                : new PlainProgress(error) { Label = LabelOf(number), IsVerbose = isVerbose };
             return spread?.Shorten(view) ?? view;
         });
         var batch = new Batch(plan, async (item, number, stop) =>

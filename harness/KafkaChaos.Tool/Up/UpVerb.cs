@@ -128,7 +128,7 @@ internal sealed class UpVerb : Verb
         await Platforms.RequireAsync(options, token);
 
         // The command writes to the same terminal, which a panel would paint over.
-        var view = new PlainProgress(Console.Error) { ShowsStatus = false };
+        var view = new PlainProgress(Console.Error) { ShowsStatus = false, IsVerbose = true };
         using var signals = new UpSignals { Ending = () => view.Say(Ending) };
         token.ThrowIfCancellationRequested();
         RunResult run;

@@ -66,7 +66,7 @@ public sealed class PlainLinesTests
     [Test]
     public void Wait_GoesOn_IsToldWheneverItSeesSomethingElse()
     {
-        var lines = new PlainLines(Scenario());
+        var lines = new PlainLines(Scenario(), isVerbose: true);
         var wait = new StillWaiting(At(1), At(60), "a leader", "none") { At = At(6) };
 
         var told = new[] { wait, wait with { At = At(11) }, wait with { At = At(16), Seen = "an election" } }.SelectMany(lines.Add);
@@ -81,7 +81,7 @@ public sealed class PlainLinesTests
     [Test]
     public void Start_SomeZonesAreEmpty_NamesOnlyTheOthers()
     {
-        var lines = new PlainLines(Scenario() with { Topology = TestLayout.Named("six-servers-in-a-and-c").Topology });
+        var lines = new PlainLines(Scenario() with { Topology = TestLayout.Named("six-servers-in-a-and-c").Topology }, isVerbose: true);
 
         Assert.That(lines.Add(new PhaseBegan(Phase.StartingCluster) { At = At(1) }), Has.One.EndsWith("3 brokers in zones a, c"));
     }
@@ -119,12 +119,60 @@ public sealed class PlainLinesTests
     }
 
     [Test]
+    public void Log_WithoutVerbose_HasThePhasesTheStepsAndWhatWentWrong()
+    {
+        string[] expected =
+        [
+            "    +0.001 s  starting the cluster: 2 ZooKeeper nodes, 2 brokers in zones a, b",
+            "    +9.000 s  load: 200 records per second",
+            "   +12.000 s  step 1 of 2: kill zookeeper-b-1 and kafka-b-1",
+            "   +32.000 s  step 2 of 2: start zookeeper-b-1 and kafka-b-1",
+            "   +40.000 s  ABORTED: kafka-b-1 does not serve.",
+            "   +41.000 s  LEFT BEHIND: network kafkachaos-x",
+        ];
+        Assert.That(Told(isVerbose: false), Is.EqualTo(expected));
+    }
+
+    [TestCase(0.1, new[] { "   +15.000 s  no write succeeded for 5 s", "   +25.000 s  writes resumed" })]
+    [TestCase(9, new string[0], Description = "a slow load")]
+    public void Log_WritesStopAndResume_TellsBothOnce(double interval, string[] expected)
+    {
+        var lines = new PlainLines(Scenario(), isVerbose: false);
+        _ = lines.Add(new PhaseBegan(Phase.Load) { At = At(0) }).ToList();
+        var told = new List<string>();
+        foreach (var now in new[] { 5, 10, 15, 20, 25 })
+        {
+            for (var at = now - 5.0; at < now && now is not (15 or 20); at += interval)
+            {
+                lines.Add(new Acknowledgement("p", "orders", 0, null, At(at)));
+            }
+
+            told.AddRange(lines.Tick(At(now)));
+        }
+
+        Assert.That(told, Is.EqualTo(expected));
+    }
+
+    [Test]
+    public void Log_NothingChangesForHours_HasRareSignsOfLife()
+    {
+        var lines = new PlainLines(Scenario(), isVerbose: false);
+        _ = lines.Add(new PhaseBegan(Phase.Load) { At = At(0) }).ToList();
+
+        var signs = Enumerable.Range(1, 7200).Where(second => lines.Tick(At(second)).ToList().Count > 0).ToList();
+
+        Assert.That(signs[..2], Is.EqualTo((int[])[30, 60]));
+        Assert.That(signs.Zip(signs.Skip(1), (earlier, later) => later - earlier), Has.All.InRange(30, 300));
+        Assert.That(signs, Has.Count.LessThan(40));
+    }
+
+    [Test]
     public void Start_OfAnIsolatedNode_DoesNotSayThatItServes()
     {
         var start = new FaultApplied(2, Fault.Start, "kafka-a-1", At(9), At(10), At(9.5), "it is isolated") { At = At(10) };
 
         Assert.That(
-            new PlainLines(Scenario()).Add(start).Single(),
+            new PlainLines(Scenario(), isVerbose: true).Add(start).Single(),
             Is.EqualTo("   +10.000 s  start of kafka-a-1 is done (it is isolated)"));
     }
 
@@ -145,20 +193,20 @@ public sealed class PlainLinesTests
     }
 
     [Test]
-    public void AProcessThatEndsUnaskedIsDown()
+    public void Process_ThatEndsUnasked_IsTold([Values] bool isVerbose)
     {
-        var lines = new PlainLines(Scenario());
+        var lines = new PlainLines(Scenario(), isVerbose);
         _ = lines.Add(new NodeProcess("kafka-a-1", ProcessChange.Started, "running") { At = At(1) }).ToList();
         Assert.That(
             lines.Add(new NodeProcess("kafka-a-1", ProcessChange.Exited, "exit code 1") { At = At(2.5) }).Single(),
-            Is.EqualTo("    +2.500 s  kafka-a-1 is down (exit code 1)"));
+            Is.EqualTo("    +2.500 s  kafka-a-1 exited (exit code 1)"));
     }
 
     [Test]
     public void NoElectionIsClaimedOfAControllerWhoseLeaderIsSilent()
     {
         var scenario = KRaftStory.Of(combined: false).Scenario;
-        var (lines, name) = (new PlainLines(scenario), scenario.Topology.Controllers.First().Name);
+        var (lines, name) = (new PlainLines(scenario, isVerbose: true), scenario.Topology.Controllers.First().Name);
         _ = lines.Add(new NodeProcess(name, ProcessChange.Started, "running") { At = At(1) }).ToList();
         _ = lines.Add(new MemberRole(name, At(1.9), MemberMode.Follower, 1) { At = At(2) }).ToList();
         Assert.That(
@@ -169,7 +217,7 @@ public sealed class PlainLinesTests
     [Test]
     public void AReasonCannotWriteToTheTerminal()
     {
-        var lines = new PlainLines(Scenario());
+        var lines = new PlainLines(Scenario(), isVerbose: true);
         Assert.That(
             lines.Add(new FaultFailed(0, Fault.Kill, "kafka-a-1", "no\u001b[2J\r\nsuch [red]thing[/]") { At = At(1) }).Single(),
             Is.EqualTo("    +1.000 s  kill of kafka-a-1 FAILED: no\uFFFD[2J such [red]thing[/]"));
@@ -178,7 +226,7 @@ public sealed class PlainLinesTests
     [Test]
     public void Failure_OfAStepOnSeveralNodes_HasItsStackTraceOnceAndShort()
     {
-        var lines = new PlainLines(Scenario());
+        var lines = new PlainLines(Scenario(), isVerbose: true);
         var trace = string.Concat(Enumerable.Repeat("\n  at kafka.Kafka.main(Kafka.scala)", 50));
         var failure = new FaultFailed(0, Fault.Upgrade, "kafka-a-1", $"kafka-a-1 does not serve.{trace}") { At = At(1) };
 
@@ -186,9 +234,9 @@ public sealed class PlainLinesTests
         Assert.That(lines.Add(failure with { Node = "kafka-b-1" }).Single(), Does.EndWith("FAILED for the same reason"));
     }
 
-    private static List<string> Told()
+    private static List<string> Told(bool isVerbose = true)
     {
-        var lines = new PlainLines(Scenario());
+        var lines = new PlainLines(Scenario(), isVerbose);
         var told = new List<string>();
         Add(new PhaseBegan(Phase.StartingCluster) { At = At(0.001) });
         Add(new NodeProcess("zookeeper-a-1", ProcessChange.Started, "running") { At = At(2) });

@@ -4,7 +4,11 @@ using KafkaChaos.Model;
 namespace KafkaChaos.Reports;
 
 /// <summary>One thing of a run that a person wants to be told.</summary>
-internal sealed record Told(TimeSpan At, string Text);
+internal sealed record Told(TimeSpan At, string Text)
+{
+    /// <summary>The same for a log that has only the main changes.</summary>
+    public string Brief { get; init; } = Text;
+}
 
 /// <summary>A run as it goes on: where it stands, and in words what of it is worth telling.</summary>
 /// <remarks>Not thread-safe: one thread adds events, in the order in which they were recorded, and acknowledgements among them, which may be a little ahead.</remarks>

@@ -4,21 +4,33 @@ using KafkaChaos.Model;
 
 namespace KafkaChaos.Reports;
 
-/// <summary>A run as lines of text: one for each notable change, and one of its status every five seconds.</summary>
-internal sealed class PlainLines(Scenario scenario)
+/// <summary>A run as lines of text: its phases and steps, whatever went wrong, and its status after a long silence.</summary>
+/// <param name="scenario">What is run.</param>
+/// <param name="isVerbose">Whether every notable change gets a line, and the status comes every five seconds.</param>
+internal sealed class PlainLines(Scenario scenario, bool isVerbose)
 {
+    private static readonly TimeSpan StatusInterval = TimeSpan.FromSeconds(5);
+
+    // The longer a run takes, the rarer its signs of life. But CI systems end a job after ten silent minutes.
+    private static readonly TimeSpan ShortestSilence = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan LongestSilence = TimeSpan.FromMinutes(5);
+
     private readonly NotableChange _story = new(scenario);
+    private readonly HashSet<int> _toldSteps = [];
+    private TimeSpan _toldAt;
     private TimeSpan _statusAt;
     private long _statusTotal;
+    private double _rate;
+    private bool _isStalled;
 
-    public static TimeSpan StatusInterval { get; } = TimeSpan.FromSeconds(5);
-
-    public IEnumerable<string> Add(HistoryEvent one) => _story.Add(one).Select(told => Line(told.At, told.Text));
+    public IEnumerable<string> Add(HistoryEvent recorded) => _story.Add(recorded)
+        .Where(_ => isVerbose || !IsDetail(recorded))
+        .Select(told => Line(told.At, isVerbose ? told.Text : told.Brief));
 
     public void Add(Acknowledgement one) => _story.Add(one);
 
     /// <param name="now">On the run's clock.</param>
-    /// <returns>A status where one is due; its rate is the mean since the status before.</returns>
+    /// <returns>A status where one is due; its rate is the mean of the last five seconds.</returns>
     public IEnumerable<string> Tick(TimeSpan now)
     {
         if (_story.Phase is null or Phase.CleaningUp || now.Ticks / StatusInterval.Ticks == _statusAt.Ticks / StatusInterval.Ticks)
@@ -26,11 +38,33 @@ internal sealed class PlainLines(Scenario scenario)
             yield break;
         }
 
-        var total = StatusLine.Meter(_story).Total;
-        var rate = (total - _statusTotal) / (now - _statusAt).TotalSeconds;
-        (_statusAt, _statusTotal) = (now, total);
-        yield return Line(now, "  " + StatusLine.Of(_story, rate) + Waiting());
+        var (total, elapsed, wasStalled) = (StatusLine.Meter(_story).Total, now - _statusAt, _isStalled);
+        var rate = (total - _statusTotal) / elapsed.TotalSeconds;
+
+        // A load of less than a record a second has such gaps by itself.
+        _isStalled = rate == 0 && (wasStalled || (_rate >= 1 && _story.Phase == Phase.Load));
+        (_statusAt, _statusTotal, _rate) = (now, total, rate);
+        var silence = Math.Clamp(now.Ticks / 4, ShortestSilence.Ticks, LongestSilence.Ticks);
+        if (!isVerbose && _isStalled != wasStalled)
+        {
+            yield return Line(now, _isStalled ? $"no write succeeded for {Durations.WholeSeconds(elapsed)}" : "writes resumed");
+        }
+        else if (isVerbose || (now - _toldAt).Ticks >= silence)
+        {
+            yield return Line(now, "  " + StatusLine.Of(_story, rate) + Waiting());
+        }
     }
+
+    // These follow from the steps, as do the parts of a step, such as each stop and start of a rolling restart.
+    // But when somebody else changes the cluster, the changes of its nodes are all that there is to tell.
+    private bool IsDetail(HistoryEvent recorded) => recorded switch
+    {
+        FaultApplied or ControllerSeen or PartitionState or ReplicaAssignment or StillWaiting or StartDeferred => true,
+        FaultRequested { Step: >= 0 } request => !_toldSteps.Add(request.Step),
+        MemberRole or BrokerRegistration or NodeProcess { Change: ProcessChange.Started } =>
+            scenario is not { Topology.Exists: true, Steps.Count: 0 },
+        _ => false,
+    };
 
     // Only these waits have no fixed length, so they can make a run seem stuck.
     private string Waiting()
@@ -49,5 +83,9 @@ internal sealed class PlainLines(Scenario scenario)
         };
     }
 
-    private static string Line(TimeSpan at, string text) => $"{Durations.Moment(at),12}  {text}";
+    private string Line(TimeSpan at, string text)
+    {
+        _toldAt = at;
+        return $"{Durations.Moment(at),12}  {text}";
+    }
 }

@@ -10,10 +10,13 @@ internal sealed class PlainProgress(TextWriter writer) : IProgressView
     private readonly Lock _writing = new();
     private EventFeed? _feed;
 
-    /// <summary>Before every line. Beside other runs only what changes is told, and no status in between; empty for a run by itself.</summary>
+    /// <summary>Before every line, to tell runs apart that go on at the same time; empty for a run by itself.</summary>
     internal string Label { get; init; } = "";
 
-    /// <summary>Whether a line of status comes every few seconds, besides what changes.</summary>
+    /// <summary>Whether every notable change gets a line, and not only the main ones.</summary>
+    internal bool IsVerbose { get; init; }
+
+    /// <summary>Whether the run's status is told, besides what changes.</summary>
     internal bool ShowsStatus { get; init; } = true;
 
     private static TimeSpan Interval { get; } = TimeSpan.FromMilliseconds(200);
@@ -23,14 +26,14 @@ internal sealed class PlainProgress(TextWriter writer) : IProgressView
     public void Follow(Scenario scenario, Recorder recorder)
     {
         _feed?.Dispose();
-        var lines = new PlainLines(scenario);
+        var lines = new PlainLines(scenario, IsVerbose);
         Try([$"{scenario.Name}: {SafeText.Line(scenario.Question)}"]);
         _feed = new EventFeed(
             recorder,
             Interval,
             recorded => Write(lines.Add(recorded)),
             lines.Add,
-            now => Write(Label.Length > 0 || !ShowsStatus ? [] : lines.Tick(now)));
+            now => Write(ShowsStatus ? lines.Tick(now) : []));
     }
 
     public void Dispose() => _feed?.Dispose();

@@ -1,6 +1,7 @@
 using KafkaChaos.Checking;
 using KafkaChaos.Histories;
 using KafkaChaos.Model;
+using KafkaChaos.Planning;
 
 namespace KafkaChaos.Reports;
 
@@ -24,7 +25,7 @@ internal sealed class Sentences(NotableChange story)
         if (one is NodeProcess process && IsNews(process) && !story.Steps.IsBeingKilled(process.Node))
         {
             yield return new(one.At, process.Change == ProcessChange.Exited
-                ? $"{process.Node} is down ({SafeText.Line(process.Detail)})"
+                ? $"{process.Node} exited ({SafeText.Line(process.Detail)})"
                 : $"{process.Node} runs again");
         }
     }
@@ -35,7 +36,7 @@ internal sealed class Sentences(NotableChange story)
         PhaseBegan phase => [new(one.At, OfPhase(phase.Phase))],
         // What somebody else does to nodes, their own changes tell.
         FaultRequested or FaultApplied when story.Scenario is { Topology.Exists: true, Steps.Count: 0 } => [],
-        FaultRequested requested => [new(one.At, OfRequest(requested))],
+        FaultRequested requested => [OfRequest(requested)],
         RateChanged { Step: var step } =>
             [new(one.At, $"step {step + 1} of {story.Steps.Steps.Count}: {StepWords.Of(story.Steps.Steps[step])}")],
         LeadersElected election => [new(election.Sent, OfElection(election))],
@@ -88,12 +89,15 @@ internal sealed class Sentences(NotableChange story)
         return StepWords.Of(phase) + detail;
     }
 
-    private string OfRequest(FaultRequested requested)
+    private Told OfRequest(FaultRequested requested)
     {
-        var nodes = string.Join(", ", requested.Nodes);
+        var step = requested.Step < 0 ? "undo" : $"step {requested.Step + 1} of {story.Steps.Steps.Count}";
+        var what = $"{step}: {StepWords.Of(requested.Fault)}";
         var because = requested.Fault.ChangesMembers() ? "" : $" ({SafeText.Line(requested.Because)})";
-        var what = $"{StepWords.Of(requested.Fault)} {nodes}{because}";
-        return requested.Step < 0 ? $"undo: {what}" : $"step {requested.Step + 1} of {story.Steps.Steps.Count}: {what}";
+        return new(requested.At, $"{what} {string.Join(", ", requested.Nodes)}{because}")
+        {
+            Brief = $"{what} {Names.Some(requested.Nodes)}",
+        };
     }
 
     private string OfElection(LeadersElected election) =>
