@@ -25,7 +25,7 @@ internal abstract record Block
 
     internal sealed record Table(IReadOnlyList<string> Titles, IReadOnlyList<IReadOnlyList<Phrase>> Rows) : Block;
 
-    internal sealed record Code(IReadOnlyList<Phrase> Lines) : Block;
+    internal sealed record Code(IReadOnlyList<Phrase> Lines, bool KeepsMargin = false) : Block;
 
     internal sealed record Details(string Subject, Document Body) : Block;
 

@@ -49,6 +49,10 @@ internal sealed class Document
 
     public Document Code(IEnumerable<string> lines) => Code(lines.Select(line => new Phrase(line)));
 
+    /// <summary>Code that gets no indentation, because its own matters, as in YAML.</summary>
+    public Document Verbatim(IReadOnlyList<string> lines) =>
+        Add(new Block.Code([.. lines.Select(line => new Phrase(line))], KeepsMargin: true), lines.Count);
+
     /// <summary>What a page shows on a click, and a terminal with <c>--verbose</c>.</summary>
     /// <param name="subject">Completes "--verbose shows", such as "3 more notes".</param>
     /// <param name="body">Has nothing that needs an action.</param>

@@ -65,7 +65,8 @@ internal sealed class TerminalRenderer
             }
 
             // Only the top level has gaps, and what explains a block stays close to it.
-            var isClose = previous is null or Block.Heading || block is Block.Diagnosis || (previous, block) is (Block.File, Block.File);
+            var isClose = previous is null or Block.Heading || block is Block.Diagnosis or Block.Code { KeepsMargin: true }
+                || (previous, block) is (Block.File, Block.File);
             if (indent == 0 && (!isClose || (previous, block) is (Block.Heading, Block.Heading or Block.Table)))
             {
                 _console.WriteLine();
@@ -96,7 +97,7 @@ internal sealed class TerminalRenderer
                 _console.Write(new Padder(GridOf(table), new Padding(indent + Indent, 0, 0, 0)));
                 break;
             case Block.Code code:
-                code.Lines.ToList().ForEach(line => WriteLine(new string(' ', indent + Indent), line));
+                code.Lines.ToList().ForEach(line => WriteLine(new string(' ', code.KeepsMargin ? 0 : indent + Indent), line));
                 break;
             case Block.File file:
                 WriteLine(new string(' ', indent), $"{file.Label}: {file.Path}");
