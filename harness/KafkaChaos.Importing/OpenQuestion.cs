@@ -14,6 +14,7 @@ internal enum Askable
     ZookeeperVersion,
     Topics,
     SameSite,
+    SiteName,
     Confirm,
     Service,
     Compose,
@@ -47,6 +48,13 @@ internal sealed record OpenQuestion(Askable Subject, string Text)
     /// <summary>Whether it is asked although the option is given, because the answer adds to its values.</summary>
     public bool AddsToOption { get; init; }
 
-    public static string OptionOf(Askable subject) =>
-        subject == Askable.ClusterName ? "--cluster" : $"--{JsonNamingPolicy.KebabCaseLower.ConvertName($"{subject}")}";
+    /// <summary>What follows the answer in the option's value. Questions that differ in it are asked one after the other.</summary>
+    public string Suffix { get; init; } = "";
+
+    public static string OptionOf(Askable subject) => subject switch
+    {
+        Askable.ClusterName => "--cluster",
+        Askable.SiteName => OptionOf(Askable.SameSite),
+        _ => $"--{JsonNamingPolicy.KebabCaseLower.ConvertName($"{subject}")}",
+    };
 }

@@ -13,7 +13,7 @@ internal static class PlaceNames
     {
         var all = zones.ToList();
         return [.. all.Select((zone, index) =>
-            index > 0 && RegionOf(zone) == RegionOf(all[index - 1]) ? zone[RegionOf(zone).Length..] : zone)];
+            index > 0 && IsOneRegion([zone, all[index - 1]]) ? zone[RegionOf(zone).Length..] : zone)];
     }
 
     /// <summary>Such as <c>2a-2b</c>, for a site that nobody has named.</summary>
@@ -21,7 +21,7 @@ internal static class PlaceNames
     /// <param name="index">Its place among the sites.</param>
     public static string ShortSiteName(IReadOnlyList<string> zones, int index)
     {
-        var hasOneRegion = zones.DistinctBy(RegionOf).Count() == 1;
+        var hasOneRegion = IsOneRegion(zones);
         var name = string.Join('-', zones.Select(zone => hasOneRegion ? zone[RegionOf(zone).Length..] : zone));
         return zones.Count == 1 ? zones[0] : name.Length <= LongestShortName ? name : NumberedSiteName(index);
     }
@@ -49,6 +49,10 @@ internal static class PlaceNames
     public static string Translate(string text, IEnumerable<Node> nodes) => nodes
         .Where(node => node.HostName != node.Name && text.Contains(node.HostName, StringComparison.Ordinal))
         .Aggregate(text, (line, node) => Regex.Replace(line, $@"(?<![\w-]){node.HostName}(?![\w-])", node.Name));
+
+    // The number of Amazon's region stands in the short name, too: eu-west-1a and eu-west-2a are in two.
+    private static bool IsOneRegion(IEnumerable<string> zones) =>
+        zones.DistinctBy(zone => zone is [.., >= 'a' and <= 'z'] ? zone[..^1] : RegionOf(zone)).Count() == 1;
 
     private static string RegionOf(string zone) => Region.Match(zone).Value;
 

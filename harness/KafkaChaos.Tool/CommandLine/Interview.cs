@@ -57,7 +57,7 @@ internal sealed class Interview
     public void Ask(OpenQuestion question)
     {
         var option = _parsed.CommandResult.Command.Options.FirstOrDefault(known => known.Name == question.Option);
-        if (option is null || _replies.Exists(reply => reply.Option == option.Name)
+        if (option is null || _replies.Exists(reply => reply.Option == option.Name && reply.Suffix == question.Suffix)
             || (_parsed.GetResult(option) is { Implicit: false } && !question.AddsToOption))
         {
             return;
@@ -68,9 +68,10 @@ internal sealed class Interview
             : ReadLine(question.Text, question.Default ?? question.Assumed);
         var answer = typed ?? (question.Choices is [var first, ..] ? first.Value : question.Default);
         string[] values = answer is null ? []
+            : question.Suffix.Length > 0 ? [answer + question.Suffix]
             : option.Arity.MaximumNumberOfValues > 1 && question.Choices.Count == 0 ? Gap.Split(answer)
             : [answer];
-        _replies.Add(new(option.Name, values, IsTyped: typed is not null));
+        _replies.Add(new(option.Name, values, IsTyped: typed is not null, question.Suffix));
         if (values.Length > 0)
         {
             throw new AnsweredException();
@@ -162,7 +163,8 @@ internal sealed class Interview
     /// <param name="Option">Its name.</param>
     /// <param name="Values">None if the user left the question open.</param>
     /// <param name="IsTyped">False for an empty line.</param>
-    private sealed record Reply(string Option, string[] Values, bool IsTyped);
+    /// <param name="Suffix">That of its question.</param>
+    private sealed record Reply(string Option, string[] Values, bool IsTyped, string Suffix);
 
     private sealed class AnsweredException : Exception;
 }

@@ -36,33 +36,28 @@ internal sealed class InitBugs
             return;
         }
 
-        Explain(draft, topology, missing);
-        Prompt.Ask(new(Askable.AcceptBugs, "Accept that until you upgrade?"));
+        var descriptions = missing.Select(line => Describe(line, topology));
         var bugs = Names.And(missing.Select(line => $"{line}"));
         if (IsGiven(parsed))
         {
             AcceptedLines.Record(draft, existing.File, missing);
-            draft.Notes.Add($"The suite accepts {bugs}. Any failure with other evidence still fails the nightly job.");
+            draft.Notes.Add($"The suite accepts {bugs}.");
+            draft.Explanations.AddRange(descriptions.Append("Any failure with other evidence still fails the nightly job."));
             return;
         }
 
+        var lines = string.Concat(SuiteLinesReader.Write(missing).Select(line => $"\n  - {line}"));
+        draft.Explain(descriptions.Append($"That fails the nightly job, unless {draft.SuitePath} has this under {AcceptedHarmsReader.Key}:{lines}"));
+        Prompt.Ask(new(Askable.AcceptBugs, "Accept that until you upgrade?"));
         var command = InitDraft.CommandLine(["init", Accept, .. InitWorkflow.WordsOf(parsed).Skip(1)]);
         draft.Notes.Add($"Some nights may fail because of {bugs}. To accept that until you upgrade:\n  {command}");
     }
 
-    private static void Explain(InitDraft draft, Topology topology, List<AcceptedBug> missing)
+    private static string Describe(AcceptedBug line, Topology topology)
     {
-        foreach (var (bug, version) in missing)
-        {
-            var guess = BugAcceptance.IsAssumed(bug, topology) ? ", which is only assumed" : "";
-            var release = $"{ProjectVersion.Name(bug.Rule.Software, version)}{guess}";
-            Prompt.Tell($"The nightly job tests {release}, and may meet its bug {bug.Id}: {bug.Rule.What}. {bug.Fix} fixes it.");
-        }
-
-        Prompt.Tell($"That fails the nightly job, unless {draft.SuitePath} has this under {AcceptedHarmsReader.Key}:");
-        foreach (var line in SuiteLinesReader.Write(missing))
-        {
-            Prompt.Tell($"  - {line}");
-        }
+        var bug = line.Bug;
+        var guess = BugAcceptance.IsAssumed(bug, topology) ? ", which is only assumed" : "";
+        var release = $"{ProjectVersion.Name(bug.Rule.Software, line.Version)}{guess}";
+        return $"The nightly job tests {release}, and may meet its bug {bug.Id}: {bug.Rule.What}. {bug.Fix} fixes it.";
     }
 }

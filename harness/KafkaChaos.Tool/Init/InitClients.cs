@@ -75,7 +75,7 @@ internal sealed class InitClients
         }
         else if (mayAsk)
         {
-            Prompt.Tell($"These files have a client's settings: {string.Join(' ', found.Select(ConfigOf).Distinct())}");
+            draft.Explain($"These files have a client's settings: {string.Join(' ', found.Select(ConfigOf).Distinct())}");
             Prompt.Ask(new(Askable.Client, "Which should the nightly job run? Type files, a library, or none.")
             {
                 Assumed = string.Join(' ', chosen.Select(ConfigOf).Distinct()),

@@ -117,6 +117,18 @@ internal sealed class InitCluster
         });
     }
 
+    private static void AskForSiteNames(ImportResult imported)
+    {
+        foreach (var (_, zones) in SiteAnswers.Parse(imported.Answers.SameSite).Where(site => site is { Name: null, Zones.Count: > 1 }))
+        {
+            if (imported.Topology.Zones.FirstOrDefault(zone => zone.Name == zones[0]) is { Domain: var usual })
+            {
+                var question = $"What do you call the site of {Names.Zones(zones)}?";
+                Prompt.Ask(new(Askable.SiteName, question) { Assumed = usual, AddsToOption = true, Suffix = $"={string.Join(',', zones)}" });
+            }
+        }
+    }
+
     private static Layout Read(SourceFile file) => Layout.Read(file, out var problems) ?? throw new ScenarioException(problems);
 
     private static SourceFile OpenSnapshot(InitDraft draft) => RepositoryFiles.Open([draft.TopologyPath]) is [var only]
@@ -159,6 +171,7 @@ internal sealed class InitCluster
         {
             var (stored, asked) = (own.Import(draft.Folder, new()), (own with { Answers = given }).Import(draft.Folder, new()));
             return stored is not null && asked is not null && asked.Files[0].FullPath == stored.Files[0].FullPath
+                && SiteAnswers.Parse(typed.SameSite).All(site => site.Name is null || stored.Topology.Zones.Any(zone => zone.Domain == site.Name))
                 && OpenAnswers.OutlineOf(asked, given) == OpenAnswers.OutlineOf(stored, own.Answers);
         }
     }
@@ -175,6 +188,7 @@ internal sealed class InitCluster
     {
         var canFollow = draft.CanFollow(paths);
         AnswerOptions.Show(parsed, imported, _ => true, canFollow ? draft.SuitePath : null);
+        AskForSiteNames(imported);
         AskToConfirm(imported, areDoubtsShown: true);
         if (!canFollow)
         {
@@ -230,9 +244,9 @@ internal sealed class InitCluster
         }
 
         var chosen = answers.Cluster is null ? choices[0] : ClusterChoice.Of(choices, answers, search);
-        var files = chosen.Files.Set.Sources.Prepend(chosen.Files.Set.Main);
-        var paths = Assignment.Places(files.Select(file => Path.GetRelativePath(".", file.Path)), mostNamed: 2);
-        Prompt.Tell($"Using the cluster in {paths} ({Plurals.Count(chosen.Brokers, "broker")}).");
+        var files = chosen.Files.Set.Sources.Prepend(chosen.Files.Set.Main).Select(file => Path.GetRelativePath(".", file.Path)).ToList();
+        draft.Cluster = $"the cluster in {files[0]} ({Plurals.Count(chosen.Brokers, "broker")})";
+        draft.Explain($"Using the cluster in {Assignment.Places(files, mostNamed: 2)}.");
         return Follow(parsed, repository.Paths, Import.Of(search, answers), draft);
     }
 

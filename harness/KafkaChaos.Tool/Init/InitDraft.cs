@@ -42,6 +42,25 @@ internal sealed class InitDraft(string folder)
     /// <summary>What the user must know or do.</summary>
     public List<string> Notes { get; } = [];
 
+    /// <summary>What needs no action, and the reasons of the notes. It takes <c>--verbose</c>.</summary>
+    public List<string> Explanations { get; } = [];
+
+    /// <summary>Which cluster a search has chosen; null if the user named its files.</summary>
+    public string? Cluster { get; set; }
+
+    /// <summary>Prints what a user must know to answer the next question. If nobody can answer, it is an explanation.</summary>
+    public void Explain(params IEnumerable<string> notes)
+    {
+        if (Prompt.IsPossible)
+        {
+            notes.SelectMany(note => note.Split('\n')).ToList().ForEach(Prompt.Tell);
+        }
+        else
+        {
+            Explanations.AddRange(notes);
+        }
+    }
+
     /// <summary>A command that works in the current folder, where <c>./kafkachaos</c> usually doesn't.</summary>
     public static string CommandLine(params IEnumerable<string> arguments) =>
         string.Join(' ', arguments.Prepend(ToolName.InCurrentFolder).Select(ShellText.Quoted));
@@ -77,19 +96,25 @@ internal sealed class InitDraft(string folder)
         File.Exists(path) && !File.ReadAllText(path).Contains(text, StringComparison.Ordinal);
 
     /// <summary>Writes the files that don't exist yet, and adds to a suite what the user has accepted.</summary>
-    public void Save(Action<string> say)
+    /// <returns>What was done, and then what the user must know.</returns>
+    public Document Save()
     {
         var missing = _files.Where(file => !Path.Exists(file.Path)).Select(file => TeamFile.New(file.Path, file.Text)).ToList();
         TeamFolder.Write(AmendedSuite is null ? missing : [.. missing, AmendedSuite]);
-        foreach (var (path, _) in _files)
-        {
-            say(AmendedSuite is not null && path == Path.GetRelativePath(".", SuitePath) ? $"Added the accepted damage to {path}"
-                : missing.Exists(file => file.Path == path) ? $"Wrote {path}"
-                : $"Kept  {path}, which exists already");
-        }
-
-        Notes.ForEach(note => say($"\n{note}"));
+        var outcomes = _files.Select(file => file.Path).Select(path =>
+            AmendedSuite is not null && path == Path.GetRelativePath(".", SuitePath) ? $"Added the accepted damage to {path}"
+            : missing.Exists(file => file.Path == path) ? $"Wrote {path}"
+            : $"Kept  {path}, which exists already");
+        return new Document()
+            .Heading(Cluster is null ? "" : $"Set up a nightly test of {Cluster}.")
+            .Verbatim([.. outcomes])
+            .Append(DocumentOf(Notes))
+            .Details("more about the suite", DocumentOf(Explanations));
     }
+
+    // The lines after a note's first are to be typed or pasted.
+    private static Document DocumentOf(IEnumerable<string> notes) => notes.Select(note => note.Split('\n'))
+        .Aggregate(new Document(), (document, lines) => document.Paragraph(lines[0]).Verbatim(lines[1..]));
 
     private static string? RootOf(DirectoryInfo? folder) =>
         folder is null || Path.Exists(Path.Combine(folder.FullName, ".git")) ? folder?.FullName : RootOf(folder.Parent);

@@ -150,7 +150,8 @@ internal sealed class InitHarm
             var outlook = missing.Count > 0 || old.Exist
                 ? $"The suite may fail, and {gate} will, because this cluster can't lose every {draft.MustSurvive ?? "site"}."
                 : $"The suite may fail{(stopsGate ? $", and {gate} will," : "")} because sends can expire in a failover.";
-            draft.Notes.Add($"{outlook} To accept that for now:\n  {command}");
+            var worst = HarmWords.Of(missing).Select(harm => $"Today, {harm}.").FirstOrDefault();
+            draft.Notes.Add($"{Checking.FactText.Sentences(worst, outlook)} To accept that for now:\n  {command}");
             return null;
         }
 
@@ -167,13 +168,10 @@ internal sealed class InitHarm
             .. sends.Damage,
             .. sends.Doubts,
             .. sends.Warnings,
-            $"Until you have fixed that, the gate and the nightly job fail only for other or worse damage, if {draft.SuitePath} has this:",
-            .. AcceptedLines.Section([.. missing, .. sends.MissingIn(draft.SuitePath)]).Select(line => $"  {line}"),
+            $"Until you have fixed that, the gate and the nightly job fail only for other or worse damage, if {draft.SuitePath} has this:"
+                + string.Concat(AcceptedLines.Section([.. missing, .. sends.MissingIn(draft.SuitePath)]).Select(line => $"\n  {line}")),
         ];
-        foreach (var line in lines.OfType<string>())
-        {
-            Prompt.Tell(line);
-        }
+        draft.Explain(lines.OfType<string>());
     }
 
     /// <param name="draft">Gets the lines.</param>
@@ -189,15 +187,16 @@ internal sealed class InitHarm
 
         AcceptedLines.Record(draft, suite, missing);
         var lines = SuiteLinesReader.Write(missing).Select(line => $"\n  - {line}");
-        draft.Notes.Add(replaced ?? $"The suite now accepts this, and fails for any other or worse damage:{string.Concat(lines)}");
+        draft.Explanations.Add($"The suite now accepts this:{string.Concat(lines)}");
         var losing = missing.OfType<AcceptedHarm>()
             .Where(line => line is { Harm: PlaceHarm.RecordLoss, Subject.Kind: SubjectKind.Topic })
             .Select(line => line.Subject!.Name)
             .Distinct()
             .ToList();
+        draft.Notes.Add(replaced ?? "The suite now accepts today's damage, and fails for any other or worse.");
         if (losing.Count > 0)
         {
-            draft.Notes.Add($"So a night passes even if it loses records of {Names.Some(losing)} that way. It says how many.");
+            draft.Notes.Add($"So a night passes even if it loses records of {Names.Some(losing)} that way.");
         }
     }
 

@@ -35,16 +35,14 @@ internal static class InitVerb
             var draft = new InitDraft(parsed.GetValue(folder)!);
             if (parsed.GetValue(accept))
             {
-                Say(harm.GivenOption(parsed) is { } option
+                return harm.GivenOption(parsed) is { } option
                     ? throw Refusal.Of(option, $"not with {Accept}, which only writes the snapshot; run one after the other")
-                    : cluster.Accept(parsed, draft));
-                return ExitCode.Passed;
+                    : Show(parsed, new Document().Paragraph(cluster.Accept(parsed, draft)));
             }
 
             if (harm.AmendGivenSuite(parsed) is { } amended)
             {
-                amended.Save(Say);
-                return ExitCode.Passed;
+                return Show(parsed, amended.Save());
             }
 
             using (var heartbeat = new Heartbeat("searching the repository"))
@@ -63,12 +61,15 @@ internal static class InitVerb
                 await workflow.AddAsync(parsed, draft, token);
             }
 
-            draft.Save(Say);
-            Say($"\nNext, run the suite once:\n  {InitDraft.CommandLine(RunVerb.Name, draft.SuitePath)}");
-            return ExitCode.Passed;
+            draft.Notes.Add($"Next, run the suite once:\n  {InitDraft.CommandLine(RunVerb.Name, draft.SuitePath)}");
+            return Show(parsed, draft.Save());
         });
         return verb;
     }
 
-    private static void Say(string text) => Console.Out.WriteLine(SafeText.Lines(text));
+    private static int Show(ParseResult parsed, Document document)
+    {
+        TerminalRenderer.Write(StandardOutput.Console(), document, Details.AreWanted(parsed));
+        return ExitCode.Passed;
+    }
 }

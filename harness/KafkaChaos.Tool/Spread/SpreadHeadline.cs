@@ -61,7 +61,7 @@ internal static class SpreadHeadline
         var zones = topology.Brokers.Select(broker => broker.Zone).Distinct().ToList();
         var places = sites.Count >= ManySites
             ? SpreadWords.Number(sites.Count, "site").ToLowerInvariant()
-            : $"{Plurals.Noun(zones.Count, "zone")} {Names.And(zones)}";
+            : $"{Plurals.Noun(zones.Count, "zone")} {Names.Zones(zones)}";
         return topology.Nodes.Select(topology.DomainOf).Except(sites).Any() ? $"{places} with a tiebreaker" : places;
     }
 }

@@ -46,6 +46,8 @@ public sealed class TypedAnswerTests
             new(Askable.ZookeeperVersion, "release of ZooKeeper", "3.8.6"),
             new(Askable.Topics, "describes a topic", "parcels:6:3:2 labels:2:4:3", "parcels:6:3:2 --topics labels:2:4:3"),
             new(Askable.SameSite, "share a site", "north, south west,east", "north,south --same-site west,east"),
+            new(Askable.SiteName, "the site of north and south", "alps", "alps=north,south"),
+            new(Askable.SiteName, "the site of west and east", "coast", "coast=west,east"),
             new(Askable.Client, "Which library", "2", "librdkafka"),
             new(Askable.NoTransactions, "Do you do without them?", "yes", ""),
             new(Askable.AcceptHarm, "Accept that for now?", "yes", ""),
@@ -64,9 +66,13 @@ public sealed class TypedAnswerTests
         ["cluster of import"] = new(
             $"kafkachaos import . {Places} > my-cluster.txt", TwoClusters,
             new Reply(Askable.ClusterName, "Which one?", "west")),
+        ["cluster by default"] = new(
+            $"kafkachaos import . {Places} > my-cluster.txt", TwoClusters,
+            new Reply(Askable.ClusterName, "Which one? [east]", "", "east")),
         ["harm"] = new(
             $"{Init} --ci none {TwoBuildingTeam.Options}",
             [.. TwoBuildingTeam.Files, ("shop/producer.properties", "acks=all"), ("mail/producer.properties", "acks=all")],
+            new(Askable.SiteName, "the site of hall-1 and hall-2", "works", "works=hall-1,hall-2"),
             new(Askable.Client, "Type files, a library, or none.", "shop/producer.properties"),
             new(Askable.NoTransactions, "Do you do without them?", "yes", ""),
             new(Askable.AcceptHarm, "Accept that for now?", "yes", ""),

@@ -20,7 +20,7 @@ internal static class PlanNotes
         var shared = domains.Where(domain => domain.Count() > 1).ToList();
         foreach (var domain in shared)
         {
-            var zones = Names.And(domain.Select(zone => zone.Name));
+            var zones = Names.Zones(domain.Select(zone => zone.Name));
             var racks = topology.Brokers.Where(broker => topology.DomainOf(broker) == domain.Key).Select(topology.RackOf).Distinct().Count();
             yield return $"Zones {zones} are one site ({domain.Key}) and fail together."
                 + (topology.Kafka is not { RackNames.Count: > 0 } ? $" Kafka spreads replicas over zones, so replicas in {zones} only look spread."

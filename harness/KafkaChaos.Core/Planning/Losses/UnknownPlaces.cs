@@ -118,7 +118,7 @@ internal static class UnknownPlaces
         var pairs = zones.SelectMany((one, place) => zones.Skip(place + 1).Select(other => (One: one, Other: other))).ToList();
         var harmful = pairs.Where(pair => !LossEffect.IsHarmless(Row(pair.One, pair.Other))).ToList();
         return harmful.Count == 0 ? []
-            : harmful.Count == pairs.Count && pairs.Count > 1 ? [$"If any two of the zones {Names.And(zones)} are one site, you can't lose it."]
+            : harmful.Count == pairs.Count && pairs.Count > 1 ? [$"If any two of the zones {Names.Zones(zones)} are one site, you can't lose it."]
             : [$"If {Names.Or(harmful.Select(pair => $"{pair.One} and {pair.Other}"))} are one site, you can't lose it."];
 
         PlanRow Row(string one, string other) =>

@@ -23,7 +23,7 @@ internal static class AdviceAnswer
     public static string Shares(IReadOnlyList<ZoneShare> shares) => string.Join("; ", shares
         .Where(share => share.Voters + share.Brokers > 0)
         .GroupBy(share => (share.Voters, share.Brokers), share => share.Zone)
-        .Select(alike => $"{Names.And(new[] { Count(alike.Key.Voters, "voter"), Count(alike.Key.Brokers, "broker") }.OfType<string>())} in {(alike.Count() > 1 ? "each of zones" : "zone")} {Names.And(alike)}"));
+        .Select(alike => $"{Names.And(new[] { Count(alike.Key.Voters, "voter"), Count(alike.Key.Brokers, "broker") }.OfType<string>())} in {(alike.Count() > 1 ? "each of zones" : "zone")} {Names.Zones(alike)}"));
 
     private static string? Count(int number, string one) => number == 0 ? null : $"{number} {one}{(number == 1 ? "" : "s")}";
 

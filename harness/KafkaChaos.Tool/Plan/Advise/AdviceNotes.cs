@@ -37,7 +37,7 @@ internal static class AdviceNotes
     {
         foreach (var site in question.Zones.GroupBy(zone => zone.Domain).Where(site => site.Count() > 1))
         {
-            yield return $"{Names.And(site.Select(zone => zone.Name))} are one site, {site.Key}, and fail together.";
+            yield return $"{Names.Zones(site.Select(zone => zone.Name))} are one site, {site.Key}, and fail together.";
         }
 
         var domains = Advisor.DomainsOf(question);

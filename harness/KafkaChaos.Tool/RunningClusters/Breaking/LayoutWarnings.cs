@@ -42,13 +42,13 @@ internal static class LayoutWarnings
                       select (node.Zone, Rack: broker.Rack!)).Distinct().Order().ToList();
         foreach (var racks in places.GroupBy(place => place.Zone, place => place.Rack).Where(racks => racks.Count() > 1))
         {
-            yield return $"Zone {racks.Key} has brokers of the racks {Names.And(racks)}, "
+            yield return $"Zone {racks.Key} has brokers of the racks {Names.Zones(racks)}, "
                 + "so Kafka may put several replicas of a partition there.";
         }
 
         foreach (var zones in places.GroupBy(place => place.Rack, place => place.Zone).Where(zones => zones.Count() > 1))
         {
-            yield return $"The brokers of rack {zones.Key} are in the zones {Names.And(zones)}. "
+            yield return $"The brokers of rack {zones.Key} are in the zones {Names.Zones(zones)}. "
                 + "Check the zones under cluster.nodes.";
         }
     }

@@ -44,7 +44,7 @@ internal sealed class UpgradeTicket(Layout layout, IReadOnlyList<UpgradeStage> s
         ];
         var zones = topology.Nodes.Select(node => node.Zone).Distinct().ToList();
         var nodes = Names.And(roles.Where(role => role.Count > 0).Select(role => Plurals.Count(role.Count, role.Noun)));
-        return $"{nodes}, in the {Plurals.Noun(zones.Count, "zone")} {Names.And(zones)}";
+        return $"{nodes}, in the {Plurals.Noun(zones.Count, "zone")} {Names.Zones(zones)}";
     }
 
     private static string Describe(IEnumerable<Release> releases, bool isKRaft) => Names.And(releases

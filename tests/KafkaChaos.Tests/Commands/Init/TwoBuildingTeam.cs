@@ -19,6 +19,7 @@ internal static class TwoBuildingTeam
         ("release of Kafka", "3.6.0"),
         ("release of ZooKeeper", "3.8.6"),
         ("share a site", "hall-1,hall-2"),
+        ("the site of hall-1 and hall-2", ""),
         ("Which library", "none"),
         ("Do you do without them?", "no"),
         ("Accept that for now?", "yes"),
