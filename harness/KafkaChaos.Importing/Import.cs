@@ -12,6 +12,12 @@ internal sealed record ImportResult(string Text, IReadOnlyList<Remark> Remarks, 
     /// <summary>Where each deciding value comes from.</summary>
     public required IReadOnlyDictionary<Deciding, ValueOrigin> Origins { get; init; }
 
+    /// <summary>Finds where a value of a topic, or of the brokers if that is null, comes from.</summary>
+    public Func<string?, string, string?> SourceOf { get; init; } = (_, _) => null;
+
+    /// <summary>The topics that have fewer replicas than they ask for, because brokers are missing.</summary>
+    public IReadOnlyList<string> CappedTopics { get; init; } = [];
+
     public required NextStep Steps { get; init; }
 
     /// <summary>What settles the most unknown values; null if there are none.</summary>
@@ -275,6 +281,8 @@ internal static class Import
         return new ImportResult(text, cluster.Remarks, problems)
         {
             Origins = table.OfDecidingValues(),
+            SourceOf = (topic, setting) => topic is null ? table.OfSetting(setting) : table.OfTopic(topic, setting),
+            CappedTopics = [.. draft.UnmetReplicas.Keys],
             Steps = new NextStep(draft, answers, rules, render),
             MissingBrokers = TopicAnswers.MissingBrokers(draft),
             LoosePods = rules.Caveat,

@@ -58,6 +58,23 @@ internal sealed class ValueSources(Draft draft, TextAudit? audit, string whole, 
             : origin;
     }
 
+    /// <summary>The line that gives a topic one value, or else the topic's own.</summary>
+    /// <param name="name">Of the topic.</param>
+    /// <param name="setting">As the brokers have it; the replication is <see cref="Mention.DefaultReplication"/>.</param>
+    public string OfTopic(string name, string setting)
+    {
+        var isReplication = setting == Mention.DefaultReplication;
+        var own =
+            from found in audit?.OwnAssignments ?? []
+            where found.Parents.Contains(name) && Mention.Of(found) is { } mention
+                && (isReplication ? mention.Kind == Decider.Replication : mention.Setting == setting)
+            select found.Place;
+        var isInherited = draft.Inherited.GetValueOrDefault(name, "")
+            .Contains(isReplication ? "replication" : setting, StringComparison.Ordinal);
+        return isInherited ? OfDecidingValues()[DecidingNames.OfSetting(setting)].Source
+            : draft.Origins.GetValueOrDefault($"topic {name}") ?? List(own) ?? OriginOfTopic(name);
+    }
+
     public string OfNodes(NodeRole role)
     {
         (Decider[] counts, string group) = role switch

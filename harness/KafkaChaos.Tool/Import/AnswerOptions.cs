@@ -73,6 +73,9 @@ internal sealed class AnswerOptions
     /// <summary>The command's own option for acks, if it has one.</summary>
     public Option? Acks { get; init; }
 
+    /// <summary>Whether the command has a use for <c>--zones</c> even if nothing is imported.</summary>
+    public bool TakesFurtherZones { get; init; }
+
     public IEnumerable<Option> All =>
     [
         _sameSite, _zones, _machines, _cluster, _brokers, _zooKeepers, _controllers, _version, _zooKeeperVersion, _topics,
@@ -253,7 +256,7 @@ internal sealed class AnswerOptions
 
     private void RefuseIfGiven(ParseResult parsed)
     {
-        if (Arguments(parsed).FirstOrDefault() is { } option)
+        if (Arguments(parsed, TakesFurtherZones ? All.Except([_zones]) : All).FirstOrDefault() is { } option)
         {
             const string Message = "is only for files that are imported, such as a compose file; in a topology, change the file itself";
             throw new ScenarioException([new Problem(option, 0, 0, "", Message, null, [])]);

@@ -31,6 +31,11 @@ internal static class SuiteAcceptance
         IReadOnlyList<AcceptedHarm> accepted, IReadOnlyList<Topology> topologies, TopicAcks acks, bool isInDoubt = false) =>
         [.. Weigh(accepted, topologies, acks, isInDoubt).Select(line => line.Sentence)];
 
+    /// <summary>Those of these sentences whose lines accept nothing, so that somebody has to act.</summary>
+    public static IEnumerable<string> Idle(
+        IReadOnlyList<AcceptedHarm> accepted, IReadOnlyList<Topology> topologies, TopicAcks acks, bool isInDoubt) =>
+        Weigh(accepted, topologies, acks, isInDoubt).Where(line => line.State != LineState.Needed).Select(line => line.Sentence);
+
     /// <summary>A warning for each line that accepts nothing.</summary>
     /// <param name="suite">The path of the batch file.</param>
     /// <param name="batch">What it says.</param>
@@ -39,9 +44,7 @@ internal static class SuiteAcceptance
     {
         var ofPlaces = TopologiesOf(batch, items);
         var ofReleases = batch.Layouts.Count > 0 ? ofPlaces : [.. items.Select(item => item.Read.Required.Topology)];
-        var idleHarms = Weigh([.. batch.Accepted.OfType<AcceptedHarm>()], ofPlaces, Acks.All, isInDoubt: false)
-            .Where(line => line.State != LineState.Needed)
-            .Select(line => line.Sentence);
+        var idleHarms = Idle([.. batch.Accepted.OfType<AcceptedHarm>()], ofPlaces, Acks.All, isInDoubt: false);
         var idleBugs = batch.Accepted.OfType<AcceptedBug>()
             .Select(line => BugAcceptance.WhyIdle(line, ofReleases, isInDoubt: batch.Versions.Count > 0));
         return idleHarms.Concat(idleBugs.OfType<string>())
