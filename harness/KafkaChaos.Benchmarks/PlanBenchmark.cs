@@ -62,7 +62,7 @@ internal static class PlanBenchmark
         for (var repetition = 0; repetition < Repetitions; repetition++)
         {
             var watch = Stopwatch.StartNew();
-            _ = RunbookReport.Of(MovePlanner.Of("today", "wanted", new(today, wanted)), ReportFormat.Markdown);
+            _ = RunbookReport.MarkdownOf(MovePlanner.Of("today", "wanted", new(today, wanted)));
             times.Add(watch.Elapsed.TotalMilliseconds);
         }
 

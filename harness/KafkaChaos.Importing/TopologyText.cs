@@ -108,7 +108,7 @@ internal static class TopologyText
                     let isShared = owners[(RoleWords.KindOf(node.Role), node.Deployed.Id)].Count() > 1
                     select (Name: names.Of(node), isShared ? deployed with { Id = null } : deployed);
         var section = DeploymentReader.Write(draft.Cluster.Deployment, nodes);
-        return section.Length == 0 ? "" : $"# For advice, and for plan --move-to. No run uses these addresses or sizes.\n{section}";
+        return section.Length == 0 ? "" : $"# For advice, and for runbooks. No run uses these addresses, commands or sizes.\n{section}";
     }
 
     private static void Domains(StringBuilder text, Draft draft)

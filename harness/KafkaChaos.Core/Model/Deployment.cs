@@ -51,7 +51,18 @@ internal sealed record NodeAddress
 
     /// <summary>What a controller advertises to the others, if that is not <see cref="Host"/>.</summary>
     public string? AdvertisedHost { get; init; }
+
+    public NodeService Service { get; init; } = new();
 }
+
+/// <summary>How a team runs a node. Null means unknown. A runbook prints these commands, and nothing runs them.</summary>
+internal sealed record NodeService(
+    string? Unit = null,
+    string? ConfigFile = null,
+    string? Stop = null,
+    string? Replace = null,
+    string? Start = null,
+    string? Restart = null);
 
 /// <summary>What a ZooKeeper of a team's own cluster has, in bytes. Null means unknown. It gets advice, and no run uses it.</summary>
 internal sealed record DeployedResources(long? Heap = null, long? Memory = null, long? Disk = null, string? LogLevel = null)

@@ -1,3 +1,4 @@
+using KafkaChaos.Model;
 using KafkaChaos.Scenarios;
 
 namespace KafkaChaos.Importing;
@@ -46,10 +47,12 @@ internal static class InventoryReader
         context.Ineffective.Add(mention => mention.Kind == Decider.Ensemble && zooKeepers.Exists(server =>
             mention.At.Name == $"server.{server.Id}" && mention.At.Value == server.Setting(mention.At.Name)));
         var mounts = MountTasks.Of(inventory.Playbook);
+        var services = new NodeServices(inventory.Playbook, uses, inventories);
         var servers =
             from server in zooKeepers.Concat(kafkas)
             let own = mounts.ConvertAll(mount => mount with { Target = inventory.VariablesOf(server.Name).Fill(mount.Target) })
-            select server with { MachineMounts = own };
+            let written = files.Of(server.Name, server.Role == NodeRole.Combined ? NodeRole.Broker : server.Role)
+            select server with { MachineMounts = own, Service = services.Of(server, written) };
         return ServerClusters.Of([.. servers]);
     }
 

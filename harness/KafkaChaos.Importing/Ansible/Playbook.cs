@@ -22,6 +22,7 @@ internal sealed class Playbook
 
     private Playbook(string root, Func<string, VariableFolder> variablesIn)
     {
+        Root = root;
         _paths = [.. FolderWalk.Files(root).Where(file => !file.IsHidden && file.Length <= LargestFile)
             .Select(file => Path.GetFullPath(file.Path))
             .Where(path => !PathWords.Parts(Path.GetRelativePath(root, path)).Any(part => part is "molecule" or "tests"))];
@@ -54,6 +55,9 @@ internal sealed class Playbook
     }
 
     public static Playbook None => new();
+
+    /// <summary>The project's folder.</summary>
+    public string Root { get; } = "";
 
     /// <summary>Each playbook and each list of tasks, by its full path.</summary>
     public Dictionary<string, YamlNode> TaskFiles { get; } = new(StringComparer.Ordinal);

@@ -24,7 +24,7 @@ internal static class ServiceServers
             {
                 context.Mounted.UnionWith(
                     container.Files.Select(file => file.Source).OfType<string>().Select(Path.GetFullPath));
-                nodes.Add((service, Deployed(service, server)));
+                nodes.Add((service, Deployed(service, server) with { Service = CommandsOf(service, context) }));
             }
             else
             {
@@ -70,6 +70,20 @@ internal static class ServiceServers
             Copies = Numbers.OfNodes(count ?? Numbers.UsualNodes, service.Name),
             Fleet = isEverywhere ? string.Join('\n', ConstraintsOf(service).Order(StringComparer.Ordinal)) : null,
             CopiesInDoubt = doubt ?? server.CopiesInDoubt,
+        };
+    }
+
+    // A swarm has other commands. By default, Compose kills a node after 10 s, which a broker's shutdown may outlast.
+    private static NodeService CommandsOf(ComposeService service, ImportContext context)
+    {
+        var files = service.Layers.Select(layer => layer.Node.At.File).Distinct().Where(file => !context.IsUsed(file));
+        var compose = "docker compose" + string.Concat(files.Select(file => $" -f {ShellText.Quoted(context.NameOf(file))}"));
+        var name = ShellText.Quoted(service.Name);
+        var timeout = service.At("stop_grace_period") is null ? " --timeout 300" : "";
+        return (service.At("deploy", "placement") ?? service.At("deploy", "mode")) is not null ? new() : new()
+        {
+            Stop = $"{compose} stop{timeout} {name}",
+            Start = $"{compose} up --detach --no-deps {name}",
         };
     }
 

@@ -109,6 +109,7 @@ internal sealed class WorkloadReader(IReadOnlyList<Resource> resources, PodZones
                {
                    Name = name,
                    IsPod = true,
+                   Service = workload.Kind == "StatefulSet" ? Deployments.OfPod(name, workload.Name, workload.Namespace) : new(),
                    Hosts = [name, .. services],
                    Subdomain = (workload.Spec.TextAt("serviceName"), workload.Namespace),
                    LacksSubdomain = lacksSubdomain,

@@ -8,11 +8,21 @@ internal static class Deployments
 {
     public static DeployedNode Unknown { get; } = new(null, new());
 
-    public static DeployedNode Of(Server server)
+    public static DeployedNode Of(Server server) => WithService(AddressOf(server), server.Copies == 1 ? server : null);
+
+    private static DeployedNode WithService(DeployedNode node, Server? server) =>
+        node with { Address = node.Address with { Service = server?.Service ?? new() } };
+
+    private static DeployedNode AddressOf(Server server)
     {
-        if (server.Copies != 1 || server.IsTemplate)
+        if (server.Copies != 1)
         {
             return Unknown;
+        }
+
+        if (server.IsTemplate)
+        {
+            return OfInventory(server);
         }
 
         if (server.IsZooKeeper)
@@ -28,9 +38,20 @@ internal static class Deployments
         }
 
         var advertised = Listeners(server).FirstOrDefault(listener => listener.Name == Listener.OfControllers(server)[0])?.Address;
-        var listed = MemberLists.Voters(server.Setting("controller.quorum.voters")).FirstOrDefault(voter => voter.Id == server.Id);
-        var node = WithVote(broker, listed ?? advertised);
+
+        // A script gives each pod of a set its id, so only its name finds it in the list.
+        var listed = MemberLists.Voters(server.Setting("controller.quorum.voters")).FirstOrDefault(voter => server.Id is null
+            ? server.IsPod && voter.Port.Length > 0 && voter.Host.Split('.')[0] == server.Name
+            : voter.Id == server.Id);
+        var node = WithVote(broker with { Id = broker.Id ?? Numbers.Count(listed?.Id) }, listed ?? advertised);
         return node with { Address = node.Address with { AdvertisedHost = Other(Host(advertised), node.Address.Host) } };
+    }
+
+    // No template tells its settings. A runbook's first checks show whether the cluster knows it as the inventory does.
+    private static DeployedNode OfInventory(Server server)
+    {
+        var port = server.IsZooKeeper ? server.Setting("clientPort") : ClientListener(server)?.Address.Port;
+        return new(Numbers.Count(server.ConfiguredId), new() { Host = Host(new("", server.Hosts[^1])), Port = Port(port) });
     }
 
     /// <summary>A controller of which only its entry in the list of voters is known.</summary>
@@ -55,7 +76,7 @@ internal static class Deployments
         // Lists without ports are made up by our readers, and so are their ids.
         if (line.Port.Length == 0)
         {
-            return Unknown;
+            return WithService(own is { IsTemplate: true } ? OfInventory(own) : Unknown, own);
         }
 
         var ports = (own is null ? all : [own]).Select(server => server.Setting("clientPort")).Distinct().ToList();
@@ -67,6 +88,7 @@ internal static class Deployments
             QuorumPort = Port(line.Port),
             ElectionPort = Port(line.ElectionPort),
             ClientHost = Host(bound),
+            Service = own?.Service ?? new(),
         });
     }
 
@@ -107,6 +129,18 @@ internal static class Deployments
         {
             IsDynamic = isDynamic || lines.Count > 0 ? isDynamic : null,
             HasPortsInServerLines = lines.Count > 0 ? lines.TrueForAll(line => line.Client is not null) : null,
+        };
+    }
+
+    /// <summary>A StatefulSet starts a deleted pod again, with the image and the settings that the set has by then.</summary>
+    public static NodeService OfPod(string pod, string set, string? space)
+    {
+        const string Manual = """'{"spec":{"updateStrategy":{"type":"OnDelete","rollingUpdate":null}}}'""";
+        var kubectl = space is null ? "kubectl" : $"kubectl --namespace {ShellText.Quoted(space)}";
+        return new()
+        {
+            Replace = $"{kubectl} patch statefulset {ShellText.Quoted(set)} --patch {Manual}",
+            Restart = $"{kubectl} delete pod {ShellText.Quoted(pod)}",
         };
     }
 

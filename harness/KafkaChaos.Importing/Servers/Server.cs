@@ -67,6 +67,8 @@ internal sealed record Server(string Name, NodeRole Role)
     /// <summary>In which it runs; null if the files describe none.</summary>
     public Container? Container { get; init; }
 
+    public NodeService Service { get; init; } = new();
+
     /// <summary>Null if it is no container.</summary>
     public ImageName? Image { get; init; }
 

@@ -76,7 +76,7 @@ internal sealed class MoveOptions
 
         var runbook = MovePlanner.Of(name, AnswerOptions.NameOf(path), request);
         WriteFiles(runbook, parsed.GetValue(_folder));
-        Console.Out.Write(RunbookReport.Of(runbook, format));
+        RunbookReport.Write(StandardOutput.Console(), runbook, format);
         return ExitCode.Passed;
     }
 

@@ -1,44 +1,39 @@
+using Spectre.Console;
+
 namespace KafkaChaos.Tool;
 
-/// <summary>A move's runbook as text, Markdown or JSON.</summary>
+/// <summary>A move's runbook for a person, a program or a page.</summary>
 internal static class RunbookReport
 {
-    public static string Of(Runbook runbook, ReportFormat format) => format switch
-    {
-        ReportFormat.Json => FormattedReport.JsonOf(runbook) + "\n",
-        ReportFormat.Markdown => MarkdownOf(runbook),
-        _ => TextOf(runbook),
-    };
+    public static void Write(IAnsiConsole console, Runbook runbook, ReportFormat format) =>
+        FormattedReport.Write(console, runbook, format, MarkdownOf, () => TerminalRenderer.Write(console, DocumentOf(runbook)));
 
-    private static string TextOf(Runbook runbook) => string.Concat(
-        RunbookText.Lines("", runbook.Answer),
-        runbook.Notes.Count > 0 ? "\n" : "",
-        RunbookText.Lines("- ", runbook.Notes),
-        RunbookText.Plain(StagesOf(runbook)));
+    public static string MarkdownOf(Runbook runbook) =>
+        MarkdownRenderer.Of(new Document().Heading($"Move from {runbook.From} to {runbook.To}").Append(DocumentOf(runbook)));
 
-    private static string MarkdownOf(Runbook runbook) => string.Concat(
-        $"# {Markdown.Text($"Move from {runbook.From} to {runbook.To}")}\n\n",
-        string.Concat(runbook.Answer.Concat(runbook.Notes).Select(sentence => $"- {Markdown.Text(sentence)}\n")),
-        RunbookText.InMarkdown(StagesOf(runbook)));
+    private static Document DocumentOf(Runbook runbook) => new Document()
+        .Paragraph(runbook.Answer)
+        .List(runbook.Notes)
+        .Append(runbook.Stages.Count == 0
+            ? null
+            : RunbookDocument.Of(new(runbook.Nodes, runbook.Variables, runbook.NodeCommands), StagesOf(runbook)));
 
     private static IEnumerable<RunbookChapter> StagesOf(Runbook runbook)
     {
-        if (runbook.Stages.Count == 0)
-        {
-            yield break;
-        }
-
         const string Check = "Check, which changes nothing. If a fact differs, correct the topology and plan again";
-        yield return new("Check the assumptions", [.. RunbookText.SectionsOf(runbook.Variables), new(Check, runbook.Checks)]);
+        yield return new("Prepare", [new(Check, runbook.Checks)]);
+        var before = "";
         foreach (var stage in runbook.Stages)
         {
             string[] worse = stage.WorseFor.Count == 0 ? [] : [$"That is less than today for {Names.And(stage.WorseFor)}."];
+            var afterward = string.Join(' ', stage.CanLose.Concat(worse));
             yield return new(
                 stage.Title,
                 new("Do", stage.Do),
                 new("Verify", stage.Verify),
                 new("Rollback", stage.Rollback),
-                new("Afterward", [new Instruction.Note(string.Join(' ', stage.CanLose.Concat(worse)))]));
+                new("Afterward", afterward == before && worse is [] ? [] : [new Instruction.Note(afterward)]));
+            before = afterward;
         }
     }
 }

@@ -116,7 +116,7 @@ internal sealed class ResultOptions(params string[] ownFormats)
         if (AreForPeople(parsed))
         {
             WriteChecksIfVerbose(parsed, batch, page);
-            UpgradeConsole.Write(StandardOutput.Console(), table, batch, page);
+            RehearsalDocument.Write(StandardOutput.Console(), table, batch, page);
             GitHubReport.Tell(batch);
             return;
         }

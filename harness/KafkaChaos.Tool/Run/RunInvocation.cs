@@ -73,7 +73,7 @@ internal sealed class RunInvocation(ParseResult parsed, SharedRunOptions shared)
         TeamFolder.Check(TeamFile.Page(Folder.PageOf(rehearsal)));
         var result = await ExecuteAsync(plan, token);
         var table = await rehearsal.ReadAsync(result, CancellationToken.None);
-        WholeFile.Write(Folder.PageOf(rehearsal), UpgradePage.Of(table, Options.Runs));
+        WholeFile.Write(Folder.PageOf(rehearsal), RehearsalDocument.Page(table, Options.Runs));
         result = table.Conclude(result);
         result = table.IsUnsafe || table.IsIncomplete ? BatchRunner.Save(plan, result, Options.Runs) : result;
         shared.Result.Write(parsed, result, table, Folder.PageOf(rehearsal));

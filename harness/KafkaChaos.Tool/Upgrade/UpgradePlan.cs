@@ -40,8 +40,16 @@ internal sealed record UpgradePlan(
     /// <summary>The known bugs that the upgrade ends, ZooKeeper's included.</summary>
     public IReadOnlyList<FixedBug> FixedBugs { get; init; } = [];
 
+    /// <summary>The known bugs that stay, because the upgrade leaves ZooKeeper out.</summary>
+    public IReadOnlyList<FixedBug> RemainingBugs { get; init; } = [];
+
     /// <summary>What the placeholders in the stages' actions stand for.</summary>
-    public IReadOnlyList<RunbookVariables> Variables { get; init; } = [];
+    public IReadOnlyList<RunbookVariables> Variables => Setup.Variables;
+
+    /// <summary>How to stop, replace and start the nodes.</summary>
+    public IReadOnlyList<Instruction> NodeCommands => Setup.Commands;
+
+    internal RunbookSetup Setup { get; private init; } = new([], [], []);
 
     /// <summary>The operator or the images that <see cref="Readiness"/> doesn't cover.</summary>
     public IReadOnlyList<string> NotJudged { get; init; } = [];
@@ -71,8 +79,9 @@ internal sealed record UpgradePlan(
         var plan = new UpgradePlan(name, today.Version, target.QualifiedVersion, platform.Name, [], stages, [.. obstacles])
         {
             Files = platform.IsByHand ? [.. StageFile.Of(facts, stages)] : [],
-            FixedBugs = [.. FixedBug.Along(topology, stages)],
-            Variables = UpgradeRunbook.VariablesOf(facts, stages),
+            FixedBugs = [.. FixedBug.Along(topology, stages).Where(bug => !bug.Stays)],
+            RemainingBugs = [.. FixedBug.Along(topology, stages).Where(bug => bug.Stays)],
+            Setup = UpgradeRunbook.SetupOf(facts, stages),
             NotJudged = UnjudgedLayers.Of(topology, platform, stages),
             Way = $"from {ProjectVersion.Name(today.Kind, today.QualifiedVersion)} to {goal.NameOfEnd(topology)}",
         };

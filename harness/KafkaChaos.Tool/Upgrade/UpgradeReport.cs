@@ -1,5 +1,3 @@
-using System.Globalization;
-using System.Text;
 using Spectre.Console;
 
 namespace KafkaChaos.Tool;
@@ -10,9 +8,6 @@ internal static class UpgradeReport
     // As wide as a plan.
     private const int Widest = 100;
 
-    private const string None = "none";
-    private const string BugsTitle = "Known bugs that an upgrade fixes, and the commands that show them";
-
     /// <summary>On standard output.</summary>
     /// <param name="plan">As made.</param>
     /// <param name="format">For whom.</param>
@@ -20,142 +15,56 @@ internal static class UpgradeReport
     public static void Write(UpgradePlan plan, ReportFormat format, bool reasons) => Write(StandardOutput.Console(Widest), plan, format, reasons);
 
     public static void Write(IAnsiConsole console, UpgradePlan plan, ReportFormat format, bool reasons) =>
-        FormattedReport.Write(console, plan, format, MarkdownOf, () => Table(console, plan, reasons));
-
-    private static void Table(IAnsiConsole console, UpgradePlan plan, bool isVerbose)
-    {
-        foreach (var sentence in plan.Answer)
-        {
-            console.Write(new Text(SafeText.Line(sentence) + "\n"));
-        }
-
-        console.WriteLine();
-        var decides = plan.Obstacles.Where(obstacle => isVerbose || !obstacle.IsDetail)
-            .ToLookup(obstacle => obstacle.Urgency is UpgradeUrgency.MustChange or UpgradeUrgency.Unknown);
-        WriteObstacles(console, decides[true], isVerbose);
-        if (plan.Stages.Count == 0)
-        {
-            return;
-        }
-
-        WriteList(console, "Stages", plan.Stages.Index().SelectMany(stage => RowsOf(plan, stage.Index, isVerbose)));
-        WriteObstacles(console, decides[false], isVerbose);
-        if (!isVerbose)
-        {
-            var more = plan.HasRunbook
-                ? "--verbose and --format markdown add the runbook, and more to check. Follow that, not these titles."
-                : "--verbose adds rollbacks, new defaults, more to check, and sources.";
-            StandardOutput.Line(console, more);
-            return;
-        }
-
-        WriteBugs(console, plan.FixedBugs);
-        if (plan.HasRunbook)
-        {
-            console.Write(new Text("Runbook\n", new Style(decoration: Decoration.Bold)));
-            var chapters = UpgradeRunbook.ChaptersOf(plan.Stages, plan.Variables);
-            foreach (var line in RunbookText.Plain(chapters).TrimEnd('\n').Split('\n'))
-            {
-                StandardOutput.Line(console, line);
-            }
-        }
-    }
-
-    private static IEnumerable<(string Mark, string Text)> RowsOf(UpgradePlan plan, int index, bool isVerbose)
-    {
-        var stage = plan.Stages[index];
-        if (stage.TakesAway.Count > 0)
-        {
-            yield return ("!", string.Join(' ', stage.TakesAway));
-        }
-
-        yield return (Number(index), stage.Do);
-        if (isVerbose)
-        {
-            yield return ("", $"Rollback: {stage.Back ?? None}");
-        }
-    }
-
-    private static void WriteObstacles(IAnsiConsole console, IEnumerable<UpgradeObstacle> obstacles, bool isVerbose)
-    {
-        foreach (var (title, some) in Grouped(obstacles))
-        {
-            WriteList(console, title, some.Select(obstacle => ("-", SentencesOf(obstacle, isVerbose))));
-        }
-    }
-
-    private static void WriteList(IAnsiConsole console, string title, IEnumerable<(string Mark, string Text)> rows)
-    {
-        console.Write(new Text($"{title}\n", new Style(decoration: Decoration.Bold)));
-        var grid = Bullets();
-        foreach (var (mark, text) in rows)
-        {
-            grid.AddRow(new Text(mark, new Style(Color.Grey)), new Text(SafeText.Line(text)));
-        }
-
-        console.Write(grid);
-        console.WriteLine();
-    }
-
-    private static void WriteBugs(IAnsiConsole console, IReadOnlyList<FixedBug> bugs)
-    {
-        if (bugs.Count == 0)
-        {
-            return;
-        }
-
-        console.Write(new Text($"{BugsTitle}\n", new Style(decoration: Decoration.Bold)));
-        foreach (var bug in bugs)
-        {
-            var grid = Bullets();
-            grid.AddRow(new Text("-", new Style(Color.Grey)), new Text(SentencesOf(bug)));
-            console.Write(grid);
-            StandardOutput.Line(console, $"  {bug.Command}");
-        }
-
-        console.WriteLine();
-    }
-
-    private static Grid Bullets() => new Grid()
-        .AddColumn(new GridColumn { NoWrap = true, Padding = new Padding(0, 0, 1, 0) })
-        .AddColumn(new GridColumn { Padding = new Padding(0, 0, 0, 0) });
+        FormattedReport.Write(console, plan, format, MarkdownOf, () => TerminalRenderer.Write(console, DocumentOf(plan, reasons)));
 
     private static string MarkdownOf(UpgradePlan plan)
     {
         var vendor = plan.Platform == UpgradePlatform.Kafka.Name ? "" : $" on {plan.Platform}";
-        var text = new StringBuilder($"# {Markdown.Text($"Upgrade of {plan.Name} {plan.Way}{vendor}")}\n\n");
-        Items(plan.Answer);
-        text.Append(plan.Stages.Count == 0 ? "" : "\n| | Stage | Rollback |\n|---|---|---|\n");
-        foreach (var (index, stage) in plan.Stages.Index())
-        {
-            text.Append(stage.TakesAway.Count == 0 ? "" : $"| ! | {Markdown.Text(string.Join(' ', stage.TakesAway))} | |\n");
-            text.Append(CultureInfo.InvariantCulture, $"| {Number(index)} | {Markdown.Text(stage.Do)} | {Markdown.Text(stage.Back ?? None)} |\n");
-        }
-
-        foreach (var (title, obstacles) in Grouped(plan.Obstacles))
-        {
-            text.Append(CultureInfo.InvariantCulture, $"\n## {title}\n\n");
-            Items(obstacles.Select(one => SentencesOf(one, reasons: true)));
-        }
-
-        text.Append(plan.HasRunbook ? RunbookText.InMarkdown(UpgradeRunbook.ChaptersOf(plan.Stages, plan.Variables)) : "");
-        if (plan.FixedBugs.Count > 0)
-        {
-            text.Append(CultureInfo.InvariantCulture, $"\n## {BugsTitle}\n\n");
-            text.AppendJoin("", plan.FixedBugs.Select(bug => $"- {Markdown.Text(SentencesOf(bug))} `{bug.Command}`\n"));
-        }
-
-        return text.ToString();
-
-        void Items(IEnumerable<string> items) => text.AppendJoin("", items.Select(item => $"- {Markdown.Text(item)}\n"));
+        var title = new Document().Heading($"Upgrade of {plan.Name} {plan.Way}{vendor}");
+        return MarkdownRenderer.Of(title.Append(DocumentOf(plan, isVerbose: true)));
     }
 
-    private static IEnumerable<(string Title, List<UpgradeObstacle> Obstacles)> Grouped(
-        IEnumerable<UpgradeObstacle> all) =>
-        from obstacle in all
-        orderby obstacle.Urgency, obstacle.IsKnownBug
-        group obstacle by TitleOf(obstacle) into alike
-        select (alike.Key, alike.ToList());
+    private static Document DocumentOf(UpgradePlan plan, bool isVerbose)
+    {
+        var decides = plan.Obstacles.Where(obstacle => isVerbose || !obstacle.IsDetail)
+            .ToLookup(obstacle => obstacle.Urgency is UpgradeUrgency.MustChange or UpgradeUrgency.Unknown);
+        var document = new Document().Paragraph(plan.Answer).Append(ObstaclesOf(decides[true], isVerbose));
+        if (plan.Stages.Count == 0)
+        {
+            return document;
+        }
+
+        // A runbook has the titles itself.
+        var showsRunbook = isVerbose && plan.HasRunbook;
+        document.Append(showsRunbook ? null : StagesOf(plan, isVerbose)).Append(ObstaclesOf(decides[false], isVerbose));
+        if (!isVerbose)
+        {
+            return document.Paragraph(Phrase.Faint(plan.HasRunbook
+                ? "--verbose and --format markdown add the runbook, and more to check. Follow that, not these titles."
+                : "--verbose adds rollbacks, new defaults, more to check, and sources."));
+        }
+
+        return document
+            .Append(BugsOf("Known bugs that this upgrade fixes", plan.FixedBugs))
+            .Append(BugsOf("Known bugs that stay", plan.RemainingBugs))
+            .Append(showsRunbook ? UpgradeRunbook.DocumentOf(plan.Setup, plan.Stages) : null);
+    }
+
+    private static Document StagesOf(UpgradePlan plan, bool isVerbose) => new Document().Heading("Stages", level: 2).List(
+        from stage in plan.Stages.Index()
+        let rollback = new Document().Paragraph(isVerbose ? $"Rollback: {stage.Item.Back ?? "none"}" : "")
+        from item in stage.Item.TakesAway.Select(loss => new ListItem(loss, new("!", Emphasis.Doubtful)))
+            .Append(new(stage.Item.Do, $"{stage.Index + 1}", rollback))
+        select item);
+
+    private static Document BugsOf(string title, IReadOnlyList<FixedBug> bugs) => new Document()
+        .Heading(bugs.Count == 0 ? "" : $"{title}, and the commands that show them", level: 2)
+        .List(bugs.Select(bug => new ListItem($"{bug.Id}: {bug.What} {bug.Fix}", Body: new Document().Code(bug.Command))));
+
+    private static Document ObstaclesOf(IEnumerable<UpgradeObstacle> all, bool isVerbose) => all
+        .OrderBy(obstacle => (obstacle.Urgency, obstacle.IsKnownBug))
+        .GroupBy(TitleOf, obstacle => SentencesOf(obstacle, isVerbose))
+        .Aggregate(new Document(), (document, alike) => document.Heading(alike.Key, level: 2).List(alike));
 
     private static string TitleOf(UpgradeObstacle obstacle) => obstacle switch
     {
@@ -171,8 +80,4 @@ internal static class UpgradeReport
         var place = obstacle.Place is null ? "" : $"{obstacle.Place}: ";
         return $"{place}{obstacle.What} {obstacle.Do}{(reasons ? $" ({obstacle.Source})" : "")}";
     }
-
-    private static string SentencesOf(FixedBug bug) => $"{bug.Id}: {bug.What} {bug.Fix}";
-
-    private static string Number(int index) => (index + 1).ToString(CultureInfo.InvariantCulture);
 }

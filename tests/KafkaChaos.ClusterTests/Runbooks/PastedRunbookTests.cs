@@ -102,7 +102,7 @@ internal sealed class PastedRunbookTests : ClusterTest
         var runbook = JsonNode.Parse(await ToolAsync("plan", today, "--move-to", wanted, "--format", "json"))!;
         foreach (var group in runbook["variables"]!.AsArray())
         {
-            foreach (var name in RunbookReader.Texts(group!["names"]).Except(["CONFIG"]))
+            foreach (var name in RunbookReader.Texts(group!["names"]).Except(["CONFIG", "UNIT"]))
             {
                 cluster.Variables[name] = name switch
                 {
@@ -119,7 +119,7 @@ internal sealed class PastedRunbookTests : ClusterTest
 
         ForeignNode NodeNamed(string name) => new(
             imported.Nodes.FirstOrDefault(node => node.Name == name)?.Address.Host ?? NewHost,
-            name.StartsWith("kafka", StringComparison.Ordinal));
+            imported.Nodes.FirstOrDefault(node => node.Name == name)?.IsBroker ?? name.StartsWith("kafka", StringComparison.Ordinal));
     }
 
     private async Task<ForeignCluster> StartAsync(Machine[] machines, bool isKRaft)

@@ -52,6 +52,8 @@ internal sealed class RunbookReader(ForeignCluster cluster, Func<string, Foreign
                 break;
             case "restart":
                 Assert.That(instruction["modes"], Is.Null, "No test here restarts an ensemble.");
+                var controller = instruction["controller"] is { } finder ? await cluster.RunAsync(null, Printed(finder)) : null;
+                Assert.That(controller, Is.Null.Or.Match("^[0-9]+$"));
                 foreach (var node in nodes)
                 {
                     await cluster.StopAsync(node);
@@ -59,6 +61,7 @@ internal sealed class RunbookReader(ForeignCluster cluster, Func<string, Foreign
                     await FollowAsync(instruction["waits"]);
                 }
 
+                await (instruction["election"] is { } election ? PasteAsync(null, election) : Task.CompletedTask);
                 break;
             case var other:
                 Assert.That(other, Is.EqualTo("note"));

@@ -146,6 +146,7 @@ internal sealed class StoredMoveTests
         var row = new UpgradeRow("stage", null, runs.TimesOf(WholeWay, 9, 10), runs.TimesOf(WholeWay, 11, 12));
 
         Assert.That(row.TimeCells, Is.EqualTo((string[])["aborted", "-", "-"]));
+        Assert.That((row with { Alone = row.WithLoss }).TimeCells.First(), Is.EqualTo("not run"));
     }
 
     // The step at index 8 removes the last old voter. Right after it, a site loses power, and later another.

@@ -35,6 +35,10 @@ internal static class MarkedScenarios
             image: { name: "team/kafka:{version}", env: { KAFKA_OPTS: -Xss1m -Dvault.token=MARKER-kafka-env } }
           topics:
             orders: { partitions: 1, replication: 3, min.insync.replicas: 2 }
+          deployment:
+            nodes:
+              zk-c: { stop: "zk stop --password MARKER-stop", start: "zk start --password MARKER-start" }
+              broker-c: { replace: "deploy --password MARKER-replace", restart: "roll --password MARKER-restart" }
           original-settings:
             brokers: [{ name: ssl.key.password, value: MARKER-original }]
         load:

@@ -28,8 +28,8 @@ internal abstract record Instruction([property: JsonPropertyOrder(-1)] string Te
     {
         OnlyIf branch => branch.Then,
         Start start => start.Waits,
-        Restart { Modes: { } modes } restart => [modes, .. restart.Waits],
-        Restart restart => restart.Waits,
+        Restart restart =>
+            new[] { restart.Modes, restart.Controller }.Concat(restart.Waits).Append(restart.Election).OfType<Shell>(),
         _ => [],
     };
 
@@ -115,6 +115,12 @@ internal abstract record Instruction([property: JsonPropertyOrder(-1)] string Te
     {
         /// <summary>Prints a line for each node, by which the leader goes last; null if the order doesn't matter.</summary>
         public Shell? Modes { get; init; }
+
+        /// <summary>Prints the id of Kafka's active controller, which goes last; null if it is none of the nodes.</summary>
+        public Shell? Controller { get; init; }
+
+        /// <summary>After the last node, it lets the preferred replicas lead again.</summary>
+        public Shell? Election { get; init; }
 
         /// <summary>The version with which each node comes back; null if it keeps its own.</summary>
         public string? Release { get; init; }

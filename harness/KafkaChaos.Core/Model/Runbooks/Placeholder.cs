@@ -6,6 +6,7 @@ namespace KafkaChaos.Model;
 internal static class Placeholder
 {
     public const string Config = "CONFIG";
+    public const string Unit = "UNIT";
     public const string ClientConfig = "CLIENT_CONFIG";
     public const string ControllerClientConfig = "CONTROLLER_CLIENT_CONFIG";
     public const string Chroot = "CHROOT";
@@ -33,6 +34,9 @@ internal static class Placeholder
         forClients && node.Role == NodeRole.Combined ? $"{Prefix(node)}_CLIENT_HOST" : $"{Prefix(node)}_HOST";
 
     public static string For(string variable) => $"${{{variable}:?}}";
+
+    /// <summary>A variable as a word of a shell.</summary>
+    public static string Word(string variable) => Quoted(For(variable));
 
     public static IEnumerable<string> VariablesIn(string text) =>
         Pattern.Matches(text).Select(match => match.Groups[1].Value);

@@ -73,9 +73,17 @@ internal sealed class MoveFacts(MoveRequest request, MovedNodes nodes)
         $"server.{IdOf(member)}={QuorumEndpoint(member)}:{Port(member.Address.ElectionPort, Placeholder.ElectionPort)}"
         + (member.CanVote ? ":participant" : ":observer");
 
-    /// <summary>Names nodes with their hosts, by which an operator knows them.</summary>
-    public static string Labels(params IEnumerable<Node> named) =>
-        Names.And(named.Select(node => node.Address.Host is { } host ? $"{node.Name} ({host})" : node.Name));
+    /// <summary>Names nodes, with their hosts where the name doesn't tell those.</summary>
+    public static string Labels(params IEnumerable<Node> named) => Names.And(named.Select(node =>
+        node.Address.Host is { } host && !$"{host}.".StartsWith($"{node.Name}.", StringComparison.OrdinalIgnoreCase)
+            ? $"{node.Name} ({host})"
+            : node.Name));
+
+    /// <summary>A command for some nodes, with the path of their file if they are known to have the same.</summary>
+    public static string On(IEnumerable<Node> nodes, string line) =>
+        nodes.Select(node => node.Address.Service.ConfigFile).Distinct().ToList() is [['/', .., not '/'] path]
+            ? line.Replace(Config, ShellText.Quoted(path), StringComparison.Ordinal)
+            : line;
 
     /// <summary>A call as a line of a shell, with the login that the cluster needs.</summary>
     public string Line(ToolCall call)

@@ -108,11 +108,12 @@ internal sealed class MovedNodes
         return last < highest ? last + 1 : Enumerable.Range(1, taken.Count + 1).First(id => !taken.Contains(id));
     }
 
-    // A new node gets the ports of its like, unless the wanted layout names others.
+    // A new node gets the ports and the unit of its like, unless the wanted layout names others.
     private static NodeAddress AddressOf(Node node, List<Node> alike)
     {
         var voter = alike.Find(other => node.CanVote && other.CanVote)?.Address;
         var server = node.IsBroker ? alike.Find(other => other.IsBroker)?.Address : node.IsController ? null : voter;
+        var like = alike.Find(other => other.Role == node.Role)?.Address.Service;
         var isBound = node.Kind == NodeKind.ZooKeeper && voter?.ClientHost is not null;
         return node.Address with
         {
@@ -120,6 +121,7 @@ internal sealed class MovedNodes
             QuorumPort = node.Address.QuorumPort ?? voter?.QuorumPort,
             ElectionPort = node.Address.ElectionPort ?? voter?.ElectionPort,
             ClientHost = node.Address.ClientHost ?? (isBound ? MoveFacts.HostOf(node) : null),
+            Service = node.Address.Service == new NodeService() ? new(like?.Unit, like?.ConfigFile) : node.Address.Service,
         };
     }
 }

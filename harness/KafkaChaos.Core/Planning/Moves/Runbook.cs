@@ -63,6 +63,12 @@ internal sealed record Runbook(
     /// <summary>What its placeholders stand for.</summary>
     public IReadOnlyList<RunbookVariables> Variables { get; init; } = [];
 
+    /// <summary>How to stop, replace and start its nodes.</summary>
+    public IReadOnlyList<Instruction> NodeCommands { get; init; } = [];
+
+    /// <summary>Today's, and those that join.</summary>
+    internal IReadOnlyList<Node> Nodes { get; init; } = [];
+
     /// <summary>Stage 0, which changes nothing.</summary>
     public IReadOnlyList<Instruction> Checks { get; init; } = [];
 

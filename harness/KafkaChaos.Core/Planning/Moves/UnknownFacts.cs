@@ -36,6 +36,7 @@ internal static class UnknownFacts
             [Placeholder.Config],
             "On each node, the path of its zoo.cfg or properties file. It ends a running node's command line:",
             "pgrep -af 'QuorumPeerMain|kafka.Kafka'"),
+        new([Placeholder.Unit], "On each node, its systemd unit. If it has none, stop and start it in your own way."),
         new([Placeholder.ClientConfig], "A properties file with which an administrator logs in to the brokers."),
         new([Placeholder.ControllerClientConfig], "A properties file for the controllers' listener; /dev/null if it has no login."),
     ];
@@ -43,7 +44,8 @@ internal static class UnknownFacts
     private static IEnumerable<RunbookVariables> OfNodes(MoveFacts facts)
     {
         var today = facts.Nodes.Today.ToLookup(node => node.Kind);
-        yield return new(Ids(today[NodeKind.ZooKeeper]), "Run this on that node:", $"cat \"$({DataDir})/myid\"");
+        yield return new(
+            Ids(today[NodeKind.ZooKeeper]), "Run this on that node:", On(today[NodeKind.ZooKeeper], $"cat \"$({DataDir})/myid\""));
         yield return new(
             [.. Hosts(today[NodeKind.ZooKeeper]), Placeholder.QuorumPort, Placeholder.ElectionPort, Placeholder.ZooKeeperPort],
             "As in server.ID=HOST:QUORUM_PORT:ELECTION_PORT;ZOOKEEPER_PORT, or in clientPort. Run this on a ZooKeeper:",
@@ -51,7 +53,7 @@ internal static class UnknownFacts
         yield return new(
             Ids(today[NodeKind.Kafka]),
             "Run this on that node:",
-            $"grep -E '^(broker|node)\\.id' {MetaProperties}");
+            On(today[NodeKind.Kafka], $"grep -E '^(broker|node)\\.id' {MetaProperties}"));
         yield return new(
             [.. Hosts(today[NodeKind.Kafka]), Placeholder.BrokerPort, Placeholder.ControllerPort],
             "Where clients reach a broker, and the other voters a controller. Run this on that node:",

@@ -38,7 +38,7 @@ internal readonly record struct KeyedText(string Section, string Parent, string 
         (_, "settings", _) or (RootReader.ClusterKey, "client", _) => TextKind.Setting,
         (_, "env" or "headers", _) => TextKind.Variable,
         (RootReader.ClusterKey, "faults", _) => TextKind.Command,
-        (SecretKeys.Topology, _, "power-off" or "power-on") => TextKind.Command,
+        (SecretKeys.Topology, _, "power-off" or "power-on" or "stop" or "replace" or "start" or "restart") => TextKind.Command,
         (ServiceReader.Key, "input", "url" or "key" or "value") => TextKind.Command,
         ("load" or ServiceReader.Key, _, "command" or "host-command" or "set-up" or "output-command") => TextKind.Command,
         (RootReader.StepsKey, _, "log" or "until") => TextKind.Search,

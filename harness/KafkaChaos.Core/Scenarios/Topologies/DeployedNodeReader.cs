@@ -16,6 +16,9 @@ internal sealed class DeployedNodeReader : SectionReader<DeployedNode>
     private static readonly Regex HostPattern = new(
         @"^([A-Za-z0-9][A-Za-z0-9._-]*|([0-9A-Fa-f]*:){2,7}[0-9A-Fa-f]+)\z", RegexOptions.CultureInvariant);
 
+    private static readonly Regex LinePattern = new(@"^[^\p{C}\s-]\P{C}*\z", RegexOptions.CultureInvariant);
+
+    private static readonly Reader<string> Line = Words.Matching("one line of text", LinePattern);
     private static readonly Reader<string> HostName = Words.Matching("a host name or an IP address", HostPattern);
     private static readonly Reader<int> PortNumber = Units.Count(1, ushort.MaxValue);
     private static readonly Reader<long> Size = Units.Capacity(1, DeployedResources.MostMebibytes);
@@ -39,6 +42,15 @@ internal sealed class DeployedNodeReader : SectionReader<DeployedNode>
     private static readonly Field<string> AdvertisedHost = new(
         "advertised-host", HostName, "What a controller advertises, if that is not its host.");
 
+    private static readonly Field<string> Unit = new("unit", Line, "Its systemd unit, by which a runbook stops and starts it.");
+    private static readonly Field<string> ConfigFile = new("config-file", Line, "The path of its zoo.cfg or properties file.");
+    private static readonly Field<string> Stop = new("stop", Line, "The command that stops it, if it has no unit.");
+    private static readonly Field<string> Start = new("start", Line, "The command that starts it, if it has no unit.");
+    private static readonly Field<string> Restart = new("restart", Line, "The command that restarts it, if it is a pod.");
+
+    private static readonly Field<string> Replace = new(
+        "replace", Line, "The command that installs the release of your files. For a pod, it turns automatic updates off.");
+
     private static readonly Field<long> Heap = new("heap", Size, "A ZooKeeper's heap, for advice. No run uses it.");
     private static readonly Field<long> Memory = new("memory", Size, "A ZooKeeper's memory limit, for advice. No run uses it.");
     private static readonly Field<long> Disk = new("disk-size", Size, "The size of a ZooKeeper's disk, for advice. No run uses it.");
@@ -49,21 +61,27 @@ internal sealed class DeployedNodeReader : SectionReader<DeployedNode>
         "A ZooKeeper's root log level, for advice. No run uses it.");
 
     internal override IReadOnlyList<Field> Fields { get; } =
-        [Id, Host, Port, QuorumPort, ElectionPort, ClientHost, AdvertisedHost, Heap, Memory, Disk, LogLevel];
+    [
+        Id, Host, Port, QuorumPort, ElectionPort, ClientHost, AdvertisedHost, Unit, ConfigFile, Stop, Replace, Start, Restart,
+        Heap, Memory, Disk, LogLevel,
+    ];
 
     public static bool IsHost(string text) => HostPattern.IsMatch(text);
 
     public static IEnumerable<(string Key, string Value)> Write(DeployedNode node)
     {
-        var (address, resources) = (node.Address, node.Resources);
+        var (address, resources, service) = (node.Address, node.Resources, node.Address.Service);
         (Field Field, object? Value)[] values =
         [
             (Id, node.Id), (Host, address.Host), (Port, address.Port), (QuorumPort, address.QuorumPort),
             (ElectionPort, address.ElectionPort), (ClientHost, address.ClientHost), (AdvertisedHost, address.AdvertisedHost),
+            (Unit, service.Unit), (ConfigFile, service.ConfigFile), (Stop, service.Stop), (Replace, service.Replace),
+            (Start, service.Start), (Restart, service.Restart),
             (Heap, SizeText(resources.Heap)), (Memory, SizeText(resources.Memory)), (Disk, SizeText(resources.Disk)),
             (LogLevel, resources.LogLevel),
         ];
-        return values.Where(entry => entry.Value is not null).Select(entry => (entry.Field.Name, YamlText.Word($"{entry.Value}")));
+        return values.Where(entry => LinePattern.IsMatch($"{entry.Value}"))
+            .Select(entry => (entry.Field.Name, YamlText.Word($"{entry.Value}")));
     }
 
     protected override DeployedNode Build(Section section) => new(
@@ -76,6 +94,13 @@ internal sealed class DeployedNodeReader : SectionReader<DeployedNode>
             ElectionPort = section.Get(ElectionPort)?.Value,
             ClientHost = section.Get(ClientHost)?.Value,
             AdvertisedHost = section.Get(AdvertisedHost)?.Value,
+            Service = new(
+                section.Get(Unit)?.Value,
+                section.Get(ConfigFile)?.Value,
+                section.Get(Stop)?.Value,
+                section.Get(Replace)?.Value,
+                section.Get(Start)?.Value,
+                section.Get(Restart)?.Value),
         })
     {
         Resources = new(section.Get(Heap)?.Value, section.Get(Memory)?.Value, section.Get(Disk)?.Value, section.Get(LogLevel)?.Value),

@@ -31,7 +31,6 @@ internal sealed record MoveRehearsal(
         });
         return new UpgradeTable(HeadlineOf(runs.Told), [.. rows], runs.Told)
         {
-            Subject = "a move",
             IsUnsafe = IsUnsafe(runs.Told),
             IsIncomplete = !IsUnsafe(runs.Told) && Unpassed(runs.Told).Count > 0,
             Columns = TriesRollbacks ? [RehearsalColumn.LostZone, RehearsalColumn.Rollback] : [RehearsalColumn.LostZone],

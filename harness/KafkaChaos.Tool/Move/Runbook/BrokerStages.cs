@@ -61,10 +61,19 @@ internal sealed class BrokerStages(MoveFacts facts)
         [
             .. health,
             Edit(uninformed, StaticVoters, facts.QuorumSetting),
-            .. uninformed.GroupBy(node => node.Role).Select(alike => Restart([.. alike], WaitsOf(alike.Key))),
+            .. uninformed.GroupBy(node => node.Role).OrderBy(alike => alike.First().IsBroker).Select(Roll),
         ];
         var rollback = new Instruction.Note("None is needed, because the list has the old voters, too.");
         return new("Tell Kafka's nodes of the new voters", steps, [quorum], [rollback]) { Step = new(Fault.AnnounceVoters, []) };
+
+        Instruction Roll(IGrouping<NodeRole, Node> alike)
+        {
+            var restart = Restart([.. alike], WaitsOf(alike.Key)) with { Election = alike.First().IsBroker ? _checks.Election : null };
+            var shell = $"zookeeper-shell.sh {Placeholder.Quoted(ClientEndpoint(voters[0]) + facts.Chroot)}";
+            return !facts.IsKRaft ? restart.ControllerLast(BrokerChecks.Controller(shell))
+                : alike.Key == NodeRole.Broker ? restart
+                : restart.ControllerLast(new KRaftChecks(facts).Leader);
+        }
 
         // A dedicated controller has no replicas that would show that it is still away.
         Instruction.Shell[] WaitsOf(NodeRole role) => role switch

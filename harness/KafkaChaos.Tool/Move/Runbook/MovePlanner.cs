@@ -68,10 +68,13 @@ internal sealed class MovePlanner
         var sites = _nodes.Zones.Where(zone => _nodes.Wanted.Any(node => node.Zone == zone.Name)).Select(zone => zone.Domain);
         var checks = _stages.Count == 0 ? [] : Assumptions.Of(_facts);
         var instructions = _stages.SelectMany(stage => stage.Do.Concat(stage.Verify).Concat(stage.Rollback));
+        var commands = NodeCommands.Of([.. _nodes.All], instructions);
         return new(from, to, [.. Answer()], _stages.Count == 0 ? [] : [.. Notes()], _stages, replicas.Files)
         {
             Checks = checks,
-            Variables = UnknownFacts.In(checks.Concat(instructions), _facts),
+            Variables = UnknownFacts.In([.. checks, .. commands, .. instructions], _facts),
+            NodeCommands = commands,
+            Nodes = [.. _nodes.All],
             ExpendableZones = Expendable(_today, _nodes.Today),
             Sites = [.. sites.Distinct().Select(site => (site, MoveRisk.GoesOnWithoutSite(_end, site)))],
         };
@@ -230,8 +233,6 @@ internal sealed class MovePlanner
     private IEnumerable<string> Notes()
     {
         var today = _request.Today;
-        yield return "Run one command at a time, in bash, with Apache's scripts in the PATH. The lines with # below a check "
-            + "are all that it must print, in any order. Never go on after an error, or after a check that prints anything else.";
         yield return "Each rollback is for a stage that is complete. Roll the later stages back first.";
         foreach (var node in _nodes.Leaving.Where(node => node is { Address.Host: null, Machine: not null }))
         {

@@ -36,7 +36,7 @@ internal sealed class ReplicaStages
     /// <param name="after">The same after it.</param>
     public MoveStage Reassign(Topology before, Topology after)
     {
-        var elect = Run(NodeKind.Kafka, "Let the preferred replicas lead.", _facts.Line(ToolCall.Elect(_facts.Bootstrap, "preferred")));
+        var elect = _checks.Election;
         var (moves, topics) = (_replicas.Moves.Count, _replicas.Moves.Select(move => move.Topic).ToHashSet());
         return new(
             $"Reassign {Plurals.Count(moves, "partition")} of {Plurals.Count(topics.Count, "topic")}",

@@ -70,7 +70,7 @@ internal sealed class RehearsalVariants : IRehearsal
             var table = await rehearsal.ReadAsync(result with { Entries = [.. entries] }, token);
             tables.Add(table with
             {
-                Headline = $"With {label}: {table.Headline} {table.WritesTold}".TrimEnd(),
+                Headline = $"With {label}: {table.Headline}",
                 Rows = [.. table.Rows.Select(row => row with { Stage = $"{row.Stage} (from {label})" })],
                 Runs = [.. table.Runs.Select(run => run with { Name = Labeled(run.Name, label) })],
                 Runbooks = [.. table.Runbooks.Select(runbook => runbook with { Title = $"{runbook.Title} from {label}" })],
@@ -89,7 +89,6 @@ internal sealed class RehearsalVariants : IRehearsal
                 [.. tables.SelectMany(table => table.Facts).Distinct().GroupBy(fact => fact.Label).SelectMany(alike => alike)],
             Runbooks = [.. tables.SelectMany(table => table.Runbooks)],
             NotChecked = [.. tables.SelectMany(table => table.NotChecked).Distinct()],
-            Writes = null,
         };
     }
 

@@ -60,10 +60,6 @@ internal sealed class RehearsedRuns(IReadOnlyDictionary<string, RecordedRun> run
         return new StageTimes(to - began, pauses.DefaultIfEmpty().Max());
     }
 
-    /// <summary>How long half of a run's writes took before its first step and after its last; null if it broke off.</summary>
-    public (TimeSpan Before, TimeSpan After)? WritesOf(string name) =>
-        runs.GetValueOrDefault(name) is { } run ? WritesOf(run.History) : null;
-
     // An ensemble without brokers has no producers. There, the writes are those of the session that may use any server.
     private static IEnumerable<WriteGap> PausesOf(RecordedRun run)
     {
@@ -79,25 +75,4 @@ internal sealed class RehearsedRuns(IReadOnlyDictionary<string, RecordedRun> run
         .Where(figure => figure.Id == FigureIds.LostRecords)
         .Select(figure => (long?)figure.Value)
         .FirstOrDefault();
-
-    private static (TimeSpan Before, TimeSpan After)? WritesOf(History history)
-    {
-        if (history.Of<FaultRequested>().FirstOrDefault()?.At is not { } began
-            || history.Of<FaultApplied>().LastOrDefault()?.At is not { } ended
-            || history.Began(Phase.FinalRead) is null)
-        {
-            return null;
-        }
-
-        var (before, after, sends) = (new Histogram(), new Histogram(), history.Sends());
-        while (sends.Next(out var send))
-        {
-            if (send.Outcome == Outcome.Ok && (send.At <= began || send.Scheduled >= ended))
-            {
-                (send.At <= began ? before : after).Add(send.At - send.Scheduled);
-            }
-        }
-
-        return (before.PerMille(500), after.PerMille(500));
-    }
 }

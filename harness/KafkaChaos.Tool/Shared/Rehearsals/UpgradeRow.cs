@@ -9,7 +9,7 @@ namespace KafkaChaos.Tool;
 /// <param name="WithLoss">While a zone was lost; null if the stage loses none, or the run did not come so far.</param>
 internal sealed record UpgradeRow(string Stage, string? Back, StageTimes? Alone, StageTimes? WithLoss)
 {
-    private const string AbortedWord = "aborted";
+    public const string AbortedWord = "aborted";
 
     /// <summary>Of a move: the zone that was lost in the stage; null if none could be.</summary>
     public string? LostZone { get; init; }
@@ -23,7 +23,7 @@ internal sealed record UpgradeRow(string Stage, string? Back, StageTimes? Alone,
     /// <summary>What the stage took, and its pauses without and with a lost zone.</summary>
     public IEnumerable<string> TimeCells =>
     [
-        Alone == StageTimes.Aborted ? AbortedWord : Told(Alone?.Took),
+        Alone == StageTimes.Aborted ? AbortedWord : Alone is null ? "not run" : Told(Alone.Took),
         Told(Alone?.Pause),
         WithLoss == StageTimes.Aborted ? AbortedWord : Told(WithLoss?.Pause),
     ];
@@ -39,6 +39,14 @@ internal sealed record UpgradeRow(string Stage, string? Back, StageTimes? Alone,
     /// <summary>Such as <c>2.4 s</c>; a dash where it was not seen.</summary>
     public static string Told(TimeSpan? time) =>
         time is { } known ? Durations.Seconds(TimeSpan.FromSeconds(Math.Round(known.TotalSeconds, 1))) : "-";
+}
+
+/// <summary>A column of a rehearsal's table, after the times that every such table has.</summary>
+internal sealed record RehearsalColumn(string Title, Func<UpgradeRow, string> Cell)
+{
+    public static RehearsalColumn LostZone { get; } = new("Zone", row => row.LostZone ?? "-");
+
+    public static RehearsalColumn Rollback { get; } = new("Rollback", row => row.IsStage ? row.BackVerdict : "-");
 }
 
 /// <summary>What a stage took.</summary>
@@ -61,7 +69,7 @@ internal sealed record UpgradeRun(string Name, BatchOutcome Outcome, long? Lost,
 internal sealed record RehearsalFact(string Label, string Text);
 
 /// <summary>The instructions that a rehearsal's runs were given.</summary>
-internal sealed record RehearsedRunbook(string Title, IReadOnlyList<RunbookChapter> Chapters);
+internal sealed record RehearsedRunbook(string Title, Document Stages);
 
 /// <summary>All that a rehearsal of an upgrade showed.</summary>
 /// <param name="Headline">The answer in a sentence, and what else a reader must know first.</param>
@@ -69,9 +77,6 @@ internal sealed record RehearsedRunbook(string Title, IReadOnlyList<RunbookChapt
 /// <param name="Runs">In their order.</param>
 internal sealed record UpgradeTable(string Headline, IReadOnlyList<UpgradeRow> Rows, IReadOnlyList<UpgradeRun> Runs)
 {
-    /// <summary>What was rehearsed.</summary>
-    public string Subject { get; init; } = "an upgrade";
-
     /// <summary>Whether a run of its stages failed, had damage or needed the restart of a hung broker, as the headline then says.</summary>
     public bool IsUnsafe { get; init; }
 
@@ -87,12 +92,6 @@ internal sealed record UpgradeTable(string Headline, IReadOnlyList<UpgradeRow> R
 
     /// <summary>What the runs say nothing of, such as the parts of the layout that a smaller copy left out.</summary>
     public IReadOnlyList<string> NotChecked { get; init; } = [];
-
-    /// <summary>How long half of all writes took before the first step, and after the last; null where nothing was measured.</summary>
-    public (TimeSpan Before, TimeSpan After)? Writes { get; init; }
-
-    /// <summary>The same in a sentence; empty where nothing was measured.</summary>
-    public string WritesTold => Writes is { } writes ? $"Half of all writes took up to {Durations.Milliseconds(writes.Before)} before the upgrade, and {Durations.Milliseconds(writes.After)} after it." : "";
 
     /// <summary>A job that rehearses a change must not be green if it is unsafe or untested, even if each run passed.</summary>
     public BatchResult Conclude(BatchResult result) => result with

@@ -15,6 +15,14 @@ internal sealed class BrokerChecks(MoveFacts facts)
     public Instruction.Shell NoReassignment =>
         Ask("No reassignment is under way.", facts.Ask(KafkaTool.Reassign, "--list")).Until("No partition reassignments found.");
 
+    /// <summary>The only one here that changes anything.</summary>
+    public Instruction.Shell Election =>
+        Ask("In the end, let the preferred replicas lead.", facts.Line(ToolCall.Elect(facts.Bootstrap, "preferred")));
+
+    /// <summary>Prints the id of the broker that is the controller.</summary>
+    /// <param name="shell">ZooKeeper's shell, with its address.</param>
+    public static string Controller(string shell) => $$"""{{shell}} get /controller | sed -nE 's/.*"brokerid":([0-9]+).*/\1/p'""";
+
     public Instruction.Shell Listed(IEnumerable<Node> nodes) => Ask(
         "Exactly these brokers answer, with these ids.",
         $@"{facts.Ask(KafkaTool.ApiVersions)} | sed -nE 's/^(.*) \(id: ([0-9]+) .*-> \(?/\2 \1 /p'")

@@ -9,9 +9,10 @@ internal static class Instructions
         new(text, tools) { Lines = [.. lines] };
 
     public static Instruction.Shell RunOn(IReadOnlyList<Node> nodes, string text, params IEnumerable<string> lines) =>
-        Run(nodes[0].Kind, $"On {(nodes.Count > 1 ? "each of " : "")}{Labels(nodes)}: {text}", lines) with
+        Run(nodes[0].Kind, $"On {(nodes.Count > 1 ? "each of " : "")}{Labels(nodes)}: {text}") with
         {
             Nodes = NamesOf(nodes),
+            Lines = [.. lines.Select(line => On(nodes, line))],
         };
 
     public static Instruction.Shell MustPrint(this Instruction.Shell command, params IEnumerable<string> lines) =>
@@ -46,21 +47,24 @@ internal static class Instructions
         return new Instruction.Edit(text + (lines.Count > 0 ? ":" : "."), removes) { Nodes = NamesOf(nodes), Lines = lines };
     }
 
-    public static string FileOf(IReadOnlyList<Node> nodes) =>
-        $"{(nodes[0].Kind == NodeKind.ZooKeeper ? "zoo.cfg" : "the properties file")} of {Labels(nodes)}";
+    public static string FileOf(IReadOnlyList<Node> nodes)
+    {
+        var file = On(nodes, Config);
+        return $"{(file != Config ? file : nodes[0].Kind == NodeKind.ZooKeeper ? "zoo.cfg" : "the properties file")} of {Labels(nodes)}";
+    }
 
     public static Instruction Backup(IReadOnlyList<Node> nodes, string name) =>
         new Instruction.Backup($"Keep a copy of {FileOf(nodes)}:", name)
         {
             Nodes = NamesOf(nodes),
-            Lines = [$"cp -p {Config} {Config}.{name}"],
+            Lines = [On(nodes, $"cp -p {Config} {Config}.{name}")],
         };
 
     public static Instruction Restore(IReadOnlyList<Node> nodes, string name) =>
         new Instruction.Restore($"Put back {FileOf(nodes)}. Repeat any later edit of your own:", name)
         {
             Nodes = NamesOf(nodes),
-            Lines = [$"cp -p {Config}.{name} {Config}"],
+            Lines = [On(nodes, $"cp -p {Config}.{name} {Config}")],
         };
 
     /// <summary>A value of the user's, which Java reads as it is, and nobody takes for a placeholder.</summary>
@@ -87,6 +91,13 @@ internal static class Instructions
         var how = nodes.Count > 1 ? " one at a time, and wait after each:" : ", and wait:";
         return new($"Restart {Labels(nodes)}{software}{how}", waits) { Nodes = NamesOf(nodes), Release = release };
     }
+
+    /// <summary>So its role moves only once.</summary>
+    /// <param name="restart">Of Kafka's nodes.</param>
+    /// <param name="line">Prints the id of the active controller.</param>
+    public static Instruction.Restart ControllerLast(this Instruction.Restart restart, string line) => restart.Nodes.Count == 1
+        ? restart
+        : restart with { Controller = Run(NodeKind.Kafka, "First see the controller's id. That node goes last.", line) };
 
     public static List<string> NamesOf(IEnumerable<Node> nodes) => [.. nodes.Select(node => node.Name)];
 }

@@ -9,6 +9,9 @@ internal sealed class KRaftChecks(MoveFacts facts)
     /// <summary>Prints a row for each voter and observer, with single spaces between the columns.</summary>
     public string Replication => $@"{facts.Ask(KafkaTool.MetadataQuorum, "describe", "--replication")} | tr -s '\t ' ' '";
 
+    /// <summary>Prints the id of the active controller.</summary>
+    public string Leader => $@"{facts.Ask(KafkaTool.MetadataQuorum, "describe", "--status")} | sed -nE 's/^LeaderId:\s*//p'";
+
     /// <summary>What the topology shows to be wrong for <see cref="Advertised"/>; null if it shows nothing.</summary>
     public static string? WrongAddress(MoveFacts facts) =>
         facts.Nodes.ChangesVoters && facts.Deployment.IsDynamic != true

@@ -1,12 +1,15 @@
 namespace KafkaChaos.Tool;
 
-/// <summary>A known bug that a cluster has before an upgrade, and not after it.</summary>
+/// <summary>A known bug that a cluster has before an upgrade, and that a later release fixes.</summary>
 /// <param name="Id">Its key in Apache's tracker.</param>
 /// <param name="What">The bug, in one sentence.</param>
 /// <param name="Fix">What ends it, in one sentence.</param>
 /// <param name="Command">The command that runs its scenario on a release with the bug, and on one without.</param>
 internal sealed record FixedBug(string Id, string What, string Fix, string Command)
 {
+    /// <summary>Whether this upgrade leaves it as it is.</summary>
+    internal bool Stays { get; private init; }
+
     /// <param name="topology">The cluster before the upgrade.</param>
     /// <param name="stages">Of the upgrade.</param>
     public static IEnumerable<FixedBug> Along(Topology topology, List<UpgradeStage> stages) =>
@@ -17,7 +20,10 @@ internal sealed record FixedBug(string Id, string What, string Fix, string Comma
             ? OfKafka(bug, topology.Kafka, to)
             : OfZooKeeper(bug, topology, to, migrates)
         where fix is not null
-        select new FixedBug(bug.Id, Names.Sentence(bug.Rule.What), fix, $"{ToolName.Here} run {string.Join(' ', bug.Arguments)}");
+        select new FixedBug(bug.Id, Names.Sentence(bug.Rule.What), fix, $"{ToolName.Here} run {string.Join(' ', bug.Arguments)}")
+        {
+            Stays = to is null && !migrates,
+        };
 
     private static string? OfKafka(KnownBug bug, KafkaSoftware? kafka, string? to)
     {

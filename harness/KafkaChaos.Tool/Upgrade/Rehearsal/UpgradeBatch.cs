@@ -93,7 +93,7 @@ internal sealed class UpgradeBatch
                 .ToDictionary(stage => stage, stage => NameOfRollback(ReachedBy(stage))),
             Warnings = [.. conflicts.Select(obstacle => $"{obstacle.What} {obstacle.Do}")],
             Ticket = new(whole, _stages),
-            Runbook = [.. UpgradeRunbook.ChaptersOf(_stages, UpgradeRunbook.VariablesOf(_facts, _stages))],
+            Runbook = UpgradeRunbook.DocumentOf(UpgradeRunbook.SetupOf(_facts, _stages), _stages),
             Vendor = _facts.Platform.IsByHand ? null : _facts.Platform.Name,
         };
 

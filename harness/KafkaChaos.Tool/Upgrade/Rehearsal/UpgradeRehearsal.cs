@@ -29,7 +29,7 @@ internal sealed record UpgradeRehearsal(
     public required UpgradeTicket Ticket { get; init; }
 
     /// <summary>With placeholders for the addresses and ids, which each run has filled in with its own.</summary>
-    public required IReadOnlyList<RunbookChapter> Runbook { get; init; }
+    public required Document Runbook { get; init; }
 
     /// <summary>What the runs lack of the cluster, as far as that is known before they begin.</summary>
     public IReadOnlyList<string> Missing =>
@@ -62,7 +62,6 @@ internal sealed record UpgradeRehearsal(
             IsIncomplete = headline.IsIncomplete,
             Facts = Ticket.FactsOf(result, missing),
             Runbooks = [new("The runbook that was rehearsed", Runbook)],
-            Writes = Items[0].Read.Required.Load is null ? null : runs.WritesOf(Items[0].Name),
             NotChecked = Items[0].Read.Required.NotChecked,
         };
     }

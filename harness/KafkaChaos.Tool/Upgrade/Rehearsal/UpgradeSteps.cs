@@ -97,7 +97,7 @@ internal sealed class UpgradeSteps(Topology topology, List<UpgradeStage> all)
         var mixed = stage.Work == UpgradeWork.ZooKeeper ? 0 : rounds.Count - 1;
         if (withLoss && rounds[mixed] is [.. var before, Instruction.Restart { Nodes: [var first, _, ..] } restart])
         {
-            rounds[mixed] = [.. before, restart with { Nodes = [first], Modes = null }];
+            rounds[mixed] = [.. before, restart with { Nodes = [first], Modes = null, Controller = null, Election = null }];
             var modes = restart.Modes is { } ofAll ? ofAll with { Lines = [.. ofAll.Lines.Skip(1)] } : null;
             rounds.Insert(mixed + 1, [restart with { Nodes = [.. restart.Nodes.Skip(1)], Modes = modes }]);
         }

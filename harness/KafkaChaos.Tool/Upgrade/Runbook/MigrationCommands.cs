@@ -1,3 +1,4 @@
+using static KafkaChaos.Model.Placeholder;
 using static KafkaChaos.Tool.Instructions;
 
 namespace KafkaChaos.Tool;
@@ -62,27 +63,9 @@ internal sealed class MigrationCommands(UpgradeFacts facts)
         Ask("A broker is the controller.", $"{Shell} get /controller | grep -c '\"kraftControllerEpoch\":-1'").Until("1"),
     ];
 
-    // The brokers' own login and keys open what ZooKeeper guards.
-    private string Shell
-    {
-        get
-        {
-            var usesTls = IsOn("zookeeper.ssl.client.enable");
-            var login = (IsOn("zookeeper.set.acl") && !usesTls) || EnsembleSettings.Of(facts.Today).ClientLogin.Any()
-                ? $"KAFKA_OPTS=-Djava.security.auth.login.config={Word(Placeholder.JaasFile)} "
-                : "";
-            var keys = usesTls ? $" -zk-tls-config-file {Word(Placeholder.ZooKeeperTlsConfig)}" : "";
-            return $"{login}zookeeper-shell.sh {Placeholder.Quoted(facts.ZooKeeperConnect)}{keys}";
-        }
-    }
-
-    private static string Word(string variable) => Placeholder.Quoted(Placeholder.For(variable));
+    private string Shell => facts.ZooKeeperShell;
 
     private static Instruction.Shell Ask(string text, params IEnumerable<string> lines) => Run(NodeKind.Kafka, text, lines);
-
-    // Late in a migration, only the controllers' files have such lines.
-    private bool IsOn(string key) =>
-        facts.Files.Shared.All.Any(line => line.Name == key && EnsembleSettings.IsTrue(line.Value));
 
     // An idle controller writes two records a second. If either read fails, nothing is counted.
     private Instruction.Shell CountOffsets(string text) => Ask(

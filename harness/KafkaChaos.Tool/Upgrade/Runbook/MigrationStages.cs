@@ -50,7 +50,7 @@ internal sealed class MigrationStages(UpgradeFacts facts, PlannedFile brokers)
                 _commands.Erase,
                 .. facts.Healthy,
                 Restore(facts.Brokers, Copy),
-                facts.Roll(facts.Brokers),
+                facts.RollOnZooKeeper(facts.Brokers),
             ],
         };
     }
@@ -145,11 +145,11 @@ internal sealed class MigrationStages(UpgradeFacts facts, PlannedFile brokers)
         List<Node> earlier = [.. facts.Brokers.SkipLast(1)], last = [facts.Brokers[^1]];
         return
         [
-            .. earlier.Count > 0 ? [facts.Roll(earlier)] : Array.Empty<Instruction>(),
+            .. earlier.Count > 0 ? [facts.RollOnZooKeeper(earlier) with { Election = null }] : Array.Empty<Instruction>(),
             StopControllers(" KRaft must not take over while the last broker catches up, or a broker can hang."),
             Backup(last, Copy),
             .. brokers.Copy().Set(last, (RegistrationTimeout, OneDay)),
-            facts.Roll(last),
+            facts.Roll(last) with { Election = null },
             Start(facts.Controllers, _commands.WritesToZooKeeper),
             Restore(last, Copy),
         ];

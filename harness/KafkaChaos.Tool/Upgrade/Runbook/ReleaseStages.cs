@@ -63,12 +63,13 @@ internal sealed class ReleaseStages(UpgradeFacts facts, PlannedFile brokers)
         }
 
         var rounds = RoundsOf(isOnKRaft);
+        Func<IReadOnlyList<Node>, string, Instruction> roll = isOnKRaft ? facts.Roll : facts.RollOnZooKeeper;
         var planned = stage with
         {
             Do = title,
             Back = $"Restart {nodes} with the old version.",
-            Actions = [.. facts.Healthy, .. pin, .. rounds.Select(round => facts.Roll(round, stage.To))],
-            Rollback = [.. Enumerable.Reverse(rounds).Select(round => facts.Roll(round, stage.From))],
+            Actions = [.. facts.Healthy, .. pin, .. rounds.Select(round => roll(round, stage.To))],
+            Rollback = [.. Enumerable.Reverse(rounds).Select(round => roll(round, stage.From))],
         };
         return UpgradeRoute.IsRollbackKnown(stage.From, stage.To) ? planned : planned.WithUnprovenRollback();
     }
@@ -83,7 +84,7 @@ internal sealed class ReleaseStages(UpgradeFacts facts, PlannedFile brokers)
             [
                 .. _running.BeforeFinalStep(facts.Brokers, stage.To),
                 .. brokers.Set(facts.Brokers, (Protocol, line)),
-                facts.Roll(facts.Brokers),
+                facts.RollOnZooKeeper(facts.Brokers),
             ],
         };
     }

@@ -14,8 +14,7 @@ internal sealed class RunningNodeChecks(UpgradeFacts facts)
         $@"  grep -qxF -- {Config} < <(tr '\0' '\n' 2>/dev/null <$process/cmdline) || continue",
     ];
 
-    private const string WhoAsks =
-        $"Only the node's user sees its process, and {Placeholder.Config} must be as in its command line.";
+    private const string WhoAsks = "Only its user sees the process, and the path must be as in its command line.";
 
     /// <summary>What comes before a step that has no rollback.</summary>
     /// <param name="nodes">All that the stages before have restarted.</param>

@@ -8,6 +8,8 @@ internal sealed class UpgradeFacts
     // As in Kafka's manual. Ids that ZooKeeper generates begin at 1001.
     private const int FirstControllerId = 3000;
 
+    private static readonly Version FirstWithElections = new(2, 4);
+
     /// <param name="today">The cluster before the upgrade.</param>
     /// <param name="platform">Decides the waits.</param>
     /// <param name="hidesAddresses">Whether each id, host and port is a placeholder, which a rehearsal fills in.</param>
@@ -30,7 +32,10 @@ internal sealed class UpgradeFacts
         var chroot = Commands.Chroot == Deployment.NoChroot ? "" : Commands.Chroot;
         var connect = Files.Shared.All.FirstOrDefault(line => line.Name == MigrationSettings.Connect);
         var stated = hidesAddresses ? null : connect?.Value;
-        ZooKeeperConnect = stated ?? (Placeholder.For(Placeholder.ZooKeeperServers) + chroot);
+        var servers = Today.Ensemble.Any() && Today.Ensemble.All(server => server.Address is { Host: not null, Port: not null })
+            ? string.Join(',', Today.Ensemble.Select(MoveFacts.ClientEndpoint))
+            : Placeholder.For(Placeholder.ZooKeeperServers);
+        ZooKeeperConnect = stated ?? (servers + chroot);
 
         Node Shown(Node node) => hidesAddresses ? node with { Address = new(), ExistingId = null } : node;
     }
@@ -56,6 +61,20 @@ internal sealed class UpgradeFacts
 
     /// <summary>With the chroot.</summary>
     public string ZooKeeperConnect { get; }
+
+    /// <summary>Begins a command for ZooKeeper. The brokers' own login and keys open what it guards.</summary>
+    public string ZooKeeperShell
+    {
+        get
+        {
+            var usesTls = IsOn("zookeeper.ssl.client.enable");
+            var login = (IsOn("zookeeper.set.acl") && !usesTls) || EnsembleSettings.Of(Today).ClientLogin.Any()
+                ? $"KAFKA_OPTS=-Djava.security.auth.login.config={Placeholder.Word(Placeholder.JaasFile)} "
+                : "";
+            var keys = usesTls ? $" -zk-tls-config-file {Placeholder.Word(Placeholder.ZooKeeperTlsConfig)}" : "";
+            return $"{login}zookeeper-shell.sh {Placeholder.Quoted(ZooKeeperConnect)}{keys}";
+        }
+    }
 
     /// <summary>No stage begins before these hold.</summary>
     public IEnumerable<Instruction> Healthy => Brokers.Count > 0 ? [new BrokerChecks(Commands).InSync] : [];
@@ -90,8 +109,20 @@ internal sealed class UpgradeFacts
             hasBrokers && Platform.Wait != UpgradeWait.MinimumInSync ? checks.InSync : null,
             nodes.Any(node => node.IsController) ? new KRaftChecks(Commands).CaughtUp(Controllers) : null,
         ];
-        return RestartWith(release, nodes, [.. waits.OfType<Instruction.Shell>()]);
+        var hasTool = release is null || UpgradeRoute.LineOf(release) >= FirstWithElections;
+        var restart = RestartWith(release, nodes, [.. waits.OfType<Instruction.Shell>()]) with
+        {
+            Election = hasBrokers && hasTool && Platform.IsByHand ? checks.Election : null,
+        };
+        return nodes.Any(node => node.IsController) ? restart.ControllerLast(new KRaftChecks(Commands).Leader) : restart;
     }
+
+    /// <summary>The same of brokers, while one of them is the controller.</summary>
+    public Instruction.Restart RollOnZooKeeper(IReadOnlyList<Node> nodes, string? release = null) =>
+        Roll(nodes, release).ControllerLast(BrokerChecks.Controller(ZooKeeperShell));
+
+    // Late in a migration, only the controllers' files have such lines.
+    private bool IsOn(string key) => Files.Shared.All.Any(line => line.Name == key && EnsembleSettings.IsTrue(line.Value));
 
     // One stands where each of ZooKeeper's voters is, unless a migration has installed them already.
     private static IEnumerable<Node> NewControllers(Topology today)

@@ -5,15 +5,18 @@ internal static class UpgradeRunbook
 {
     private static readonly string[] Notes =
     [
-        "Commands are for bash, with the scripts of Kafka's and ZooKeeper's folders bin in the PATH.",
-        "A check may print errors while a node starts. If it makes no progress, read that node's log, and don't go on.",
-        "An edit takes effect at the next start, and needs no restart of its own.",
-        "An edit leaves one line for each of its keys. If a tool or a container writes the file, make it there.",
-        "To roll back a stage that is half done, leave out what wasn't reached, and begin with a node that is down.",
+        "An edit leaves one line for each of its keys, and takes effect at the next start.",
+        "While a node starts, a Wait may print errors. If it makes no progress, read that node's log.",
+        "To roll back half a stage, leave out what wasn't reached, and begin with a node that is down.",
     ];
 
-    private static readonly RunbookVariables Backups =
-        new([Placeholder.BackupDir], "On each ZooKeeper, a folder with room for a copy of its data, best on another disk.");
+    private static readonly RunbookVariables[] OfZooKeeper =
+    [
+        new([Placeholder.BackupDir], "On each ZooKeeper, a folder with room for a copy of its data, best on another disk."),
+        new([Placeholder.ZooKeeperServers], "The brokers' zookeeper.connect without its chroot."),
+        new([Placeholder.JaasFile], "The JAAS file with which the brokers log in to ZooKeeper; /dev/null if they don't."),
+        new([Placeholder.ZooKeeperTlsConfig], "A file with a broker's zookeeper.ssl.* and zookeeper.clientCnxnSocket."),
+    ];
 
     public static List<UpgradeStage> StagesOf(UpgradeFacts facts, UpgradeGoal goal)
     {
@@ -40,26 +43,28 @@ internal static class UpgradeRunbook
         return facts.Platform.HasRollbacks ? stages : stages.ConvertAll(stage => stage with { Back = null, Rollback = [] });
     }
 
-    public static List<RunbookVariables> VariablesOf(UpgradeFacts facts, IEnumerable<UpgradeStage> stages) =>
-        UnknownFacts.In(
-            stages.SelectMany(stage => stage.Actions.Concat(stage.Rollback)),
-            facts.Commands,
-            [Backups, .. UnfinishedMigration.Remaining(facts.Today).Length == 0 ? [] : OfMigration(facts)]);
-
-    public static IEnumerable<RunbookChapter> ChaptersOf(
-        IEnumerable<UpgradeStage> stages, IReadOnlyList<RunbookVariables> variables)
+    public static RunbookSetup SetupOf(UpgradeFacts facts, IEnumerable<UpgradeStage> stages)
     {
-        var notes = Notes.Select(note => new Instruction.Note(note));
-        yield return new("Prepare.", [new("Read", notes), .. RunbookText.SectionsOf(variables)]);
-        foreach (var stage in stages)
-        {
-            var limit = stage.IsBackUnproven ? ", which is not known to work"
-                : stage.BackCondition is { } condition ? $", which works only {condition}"
-                : "";
-            yield return stage.Back is null
-                ? new(stage.Do, [new("Do. There is no rollback from this stage", stage.Actions)])
-                : new(stage.Do, new("Do", stage.Actions), new($"Rollback{limit}", stage.Rollback));
-        }
+        var actions = stages.SelectMany(stage => stage.Actions.Concat(stage.Rollback)).ToList();
+        List<Node> nodes = [.. facts.Today.Nodes.UnionBy(facts.Controllers, node => node.Name)
+            .IntersectBy(actions.SelectMany(action => action.Nodes), node => node.Name)];
+        var commands = NodeCommands.Of(nodes, actions);
+        RunbookVariables[] own = [.. OfZooKeeper, .. UnfinishedMigration.Remaining(facts.Today).Length == 0 ? [] : OfMigration(facts)];
+        return new(nodes, UnknownFacts.In([.. commands, .. actions], facts.Commands, own), commands);
+    }
+
+    public static Document DocumentOf(RunbookSetup setup, IEnumerable<UpgradeStage> stages) => RunbookDocument.Of(
+        setup, stages.Select(ChapterOf).Prepend(new("Prepare", [new("Read", Notes.Select(note => new Instruction.Note(note)))])));
+
+    private static RunbookChapter ChapterOf(UpgradeStage stage)
+    {
+        var actions = stage.TakesAway.Select(loss => new Instruction.Note(loss)).Concat(stage.Actions);
+        var limit = stage.IsBackUnproven ? ", which is not known to work"
+            : stage.BackCondition is { } condition ? $", which works only {condition}"
+            : "";
+        return stage.Back is null
+            ? new(stage.Do, [new("Do. There is no rollback from this stage", actions)])
+            : new(stage.Do, new("Do", actions), new($"Rollback{limit}", stage.Rollback));
     }
 
     private static RunbookVariables[] OfMigration(UpgradeFacts facts) =>
@@ -73,9 +78,9 @@ internal static class UpgradeRunbook
         new(
             [Placeholder.NodeUsers],
             "The principals in the certificates of all brokers and controllers, such as User:CN=one;User:CN=two."),
-        new([Placeholder.ClusterId], "Run this on a broker:", $"sed -n 's/^cluster\\.id=//p' {MoveFacts.MetaProperties}"),
-        new([Placeholder.ZooKeeperServers], "The brokers' zookeeper.connect without its chroot."),
-        new([Placeholder.JaasFile], "The JAAS file with which the brokers log in to ZooKeeper; /dev/null if they don't."),
-        new([Placeholder.ZooKeeperTlsConfig], "A file with a broker's zookeeper.ssl.* and zookeeper.clientCnxnSocket."),
+        new(
+            [Placeholder.ClusterId],
+            "Run this on a broker:",
+            MoveFacts.On(facts.Brokers, $"sed -n 's/^cluster\\.id=//p' {MoveFacts.MetaProperties}")),
     ];
 }

@@ -127,8 +127,14 @@ internal sealed class RunbookOperator(MemberWork work, MemberStep step, RunbookP
 
     private async Task RestartAsync(List<INode> nodes, Instruction.Restart restart)
     {
-        var modes = restart.Modes is { } command ? await RunAsync(Workstation(command.Tools), command) : [];
-        foreach (var (_, node) in nodes.Index().OrderBy(node => modes.ElementAtOrDefault(node.Index) == "Mode: leader"))
+        var finder = restart.Modes ?? restart.Controller;
+        var found = finder is null ? [] : await RunAsync(Workstation(finder.Tools), finder);
+        if (restart.Controller is not null && found.Count != 1)
+        {
+            throw new FaultException($"in {part.Title}, {finder!.Lines[0]} printed no controller");
+        }
+
+        foreach (var (_, node) in nodes.Index().OrderBy(node => GoesLast(node.Item, node.Index)))
         {
             var (began, software) = (work.Recorder.Now, node.Software);
             await work.StopAsync(step, [node]);
@@ -141,6 +147,11 @@ internal sealed class RunbookOperator(MemberWork work, MemberStep step, RunbookP
             var replaced = restart.Release is null ? "" : $"{software} replaced by {node.Software}, ";
             Restarted(node.Name, began, $"stopped, {replaced}serves again");
         }
+
+        await FollowAsync(restart.Election is { } election ? [election] : []);
+
+        bool GoesLast(INode node, int index) =>
+            restart.Modes is null ? found.Contains($"{node.Node.Id}") : found.ElementAtOrDefault(index) == "Mode: leader";
     }
 
     // The run's own wait for a node goes on beside the printed ones. Before them, it would hide that they are too weak.

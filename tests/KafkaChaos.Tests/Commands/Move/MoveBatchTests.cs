@@ -52,7 +52,7 @@ internal sealed class MoveBatchTests
         var scenario = rehearsal.Items[0].Read.Required;
         Assert.That(scenario.Topology.Brokers.Count(), Is.LessThan(18));
         Assert.That(scenario.Topology.Brokers.Select(broker => broker.Zone).Distinct().Count(), Is.EqualTo(4));
-        Assert.That(UpgradePage.Of(await TableAsync(rehearsal), "runs"), Does.Contain("smaller copies"));
+        Assert.That(RehearsalDocument.Page(await TableAsync(rehearsal), "runs"), Does.Contain("smaller copies"));
     }
 
     [Test]

@@ -135,9 +135,9 @@ internal sealed class MovePlannerTests
     {
         var request = new MoveRequest(Layout(OneSite, ThreeReplicas), Layout(TwoSites, FourReplicas));
 
-        var page = RunbookReport.Of(MovePlanner.Of("<img>", "[x](y)", request), ReportFormat.Markdown);
+        var page = RunbookReport.MarkdownOf(MovePlanner.Of("<img>", "[x](y)", request));
 
-        Assert.That(page, Does.StartWith(@"# Move from \<img\> to \[x\](y)").And.Contain("\n      kafka-reassign-partitions.sh "));
+        Assert.That(page, Does.StartWith(@"# Move from \<img\> to \[x\](y)").And.Contain("```\n  kafka-reassign-partitions.sh "));
     }
 
     private static Runbook RunbookOf(Topology today, Topology wanted, VoterMethod method = VoterMethod.Restart)

@@ -27,7 +27,7 @@ internal sealed class RunbookFactsTests
         Has.One.Contains("-remove 1"));
 
     [TestCase("nodes: { kafka-c-1: { id: 1001 } }", "kafka-c-1 can't have the id 1001")]
-    [TestCase("nodes: { kafka-a-1: { port: 9999 } }", "kafka-a-1 keeps its port 9092")]
+    [TestCase("nodes: { kafka-a-1: { port: 9999 } }", "k1 keeps its port 9092")]
     [TestCase("chroot: /other", "The chroot stays /prod")]
     public void WantedFact_ThatAMoveCannotBringAbout_IsNamedFirst(string deployment, string sentence) =>
         Assert.That(RunbookOf(Imported(), Wanted(ZooKeeper, deployment)).Answer[0], Does.Contain(sentence));
@@ -41,7 +41,7 @@ internal sealed class RunbookFactsTests
     }
 
     [TestCase("", VoterMethod.Restart, "has reconfigEnabled")]
-    [TestCase("nodes: { zookeeper-c-1: { host: zk3 } }", VoterMethod.Reconfig, "the host and a port of zookeeper-a-2")]
+    [TestCase("nodes: { zookeeper-c-1: { host: zk3 } }", VoterMethod.Reconfig, "the host and a port of zk3")]
     public void Move_ThatTheFactsRuleOut_IsRefused(string deployment, VoterMethod method, string objection) => Assert.That(
         MoveObjections.Of(new(Imported().Read(), Wanted(ZooKeeper, deployment).Read()) { Method = method }), Has.One.Contains(objection));
 
@@ -158,7 +158,8 @@ internal sealed class RunbookFactsTests
         var steps = read.Required.Steps.Where(step => step.Runbook is not null).ToList();
         Assert.That(Words(steps.SelectMany(step => step.Runbook!.Actions)), Is.EqualTo(Words(Forward(RunbookOf(today, wanted)))));
         Assert.That(steps.Select(step => step.When), Is.All.Null);
-        Assert.That(read.Text, Does.Not.Match(@"\bz?k\d\b"));
+        Assert.That(LinesOf(steps.SelectMany(step => step.Runbook!.Actions)), Has.None.Match(@"\bz?k\d\b"));
+        Assert.That(read.Required.Topology.Nodes.Select(node => node.Address), Is.All.EqualTo(new NodeAddress()));
         Assert.That(read.Required.Topology.Nodes.Select(node => node.Id), Is.EqualTo((int[])[1, 3, 1001, 1003, 2, 1002, 4, 1]));
 
         IEnumerable<string> Words(IEnumerable<Instruction> actions) => LinesOf(actions)

@@ -7,7 +7,7 @@ namespace KafkaChaos.Tests.Commands;
 /// <summary>What a runbook has before a step without a rollback, and what its checks print.</summary>
 internal sealed class FinalStepTests
 {
-    private static readonly string[] Brokers = ["kafka-1", "kafka-2", "kafka-3"];
+    private static readonly string[] Brokers = ["east-broker", "west-broker", "north-broker"];
     private static readonly string[] AllNodes = [.. Brokers, "controller-1", "controller-2", "controller-3"];
 
     private string _folder = "";
@@ -70,7 +70,7 @@ internal sealed class FinalStepTests
             _folder, $"kafka-configs.sh() {{ printf %s \"$TEXT\"; }}\n{string.Join('\n', check.Lines)}", ("TEXT", described));
 
         Assert.That(output.Split('\n').ToHashSet().SetEquals(check.Prints!), Is.EqualTo(holds), output);
-        Assert.That(check.Text, Does.Contain("3 is kafka-3 (north)"));
+        Assert.That(check.Text, Does.Contain("3 is north-broker (north)"));
     }
 
     [TestCase("zookeeper:3.9.4")]

@@ -55,9 +55,11 @@ internal sealed class KnownBugTests
             topics: { orders: { partitions: 1, replication: 1, min.insync.replicas: 1 } }
             """, "old.yaml").Topology!;
 
-        var bug = UpgradePlan.Of("old", topology, to, UpgradePlatform.Named(platform)).FixedBugs
-            .SingleOrDefault(found => found.Id == "ZOOKEEPER-2332");
+        var plan = UpgradePlan.Of("old", topology, to, UpgradePlatform.Named(platform));
+        var stays = fix?.Contains("stays", StringComparison.Ordinal) == true;
+        var bug = (stays ? plan.RemainingBugs : plan.FixedBugs).SingleOrDefault(found => found.Id == "ZOOKEEPER-2332");
 
         Assert.That(bug?.Fix, Is.EqualTo(fix));
+        Assert.That((stays ? plan.FixedBugs : plan.RemainingBugs).Select(other => other.Id), Has.No.Member("ZOOKEEPER-2332"));
     }
 }

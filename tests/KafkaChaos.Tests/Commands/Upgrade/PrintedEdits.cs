@@ -14,14 +14,16 @@ internal sealed record StartedFile(string Node, Dictionary<string, string> Lines
 /// <param name="files">By node.</param>
 internal sealed partial class PrintedEdits(UpgradePlan plan, Dictionary<string, Dictionary<string, string>> files)
 {
-    private readonly string _runbook = Print(plan).Split("\nRunbook\n")[1];
+    private readonly string _runbook = Print(plan);
 
     public List<StartedFile> Starts { get; } = [];
 
     public static string Print(UpgradePlan plan, ReportFormat format = ReportFormat.Table)
     {
         using var text = new StringWriter();
-        UpgradeReport.Write(StandardOutput.Plain(text), plan, format, reasons: true);
+        var console = StandardOutput.Plain(text);
+        console.Profile.Width = 10_000;
+        UpgradeReport.Write(console, plan, format, reasons: true);
         return text.ToString();
     }
 
@@ -30,11 +32,13 @@ internal sealed partial class PrintedEdits(UpgradePlan plan, Dictionary<string, 
 
     public void Follow(int stage, bool isRollback)
     {
-        var chapter = _runbook.Split($"\n{stage}. ")[1].Split("\n\n")[0];
-        var section = chapter.Split("\n   Rollback")[isRollback ? 1 : 0];
-        foreach (var lines in section.Split("\n   - ").Skip(1).Select(item => item.Split('\n', StringSplitOptions.TrimEntries)))
+        var chapter = _runbook.Split($"\nStage {stage}: ")[1].Split("\nStage ")[0];
+        var section = chapter.Split("\nRollback")[isRollback ? 1 : 0];
+        foreach (var lines in StepNumber().Split(section.TrimEnd()).Skip(1).Select(item => item.Split('\n', StringSplitOptions.TrimEntries)))
         {
-            var nodes = NodeName().Matches(lines[0]).Select(match => match.Value).Distinct().ToList();
+            var nodes = Name().Matches(HostOrZone().Replace(lines[0], "")).Select(match => match.Value).Distinct()
+                .Where(name => files.ContainsKey(name) || name.StartsWith("controller-", StringComparison.Ordinal))
+                .ToList();
             var isCopy = lines[0].StartsWith("Install", StringComparison.Ordinal);
             foreach (var node in nodes)
             {
@@ -87,8 +91,14 @@ internal sealed partial class PrintedEdits(UpgradePlan plan, Dictionary<string, 
         }
     }
 
-    [GeneratedRegex(@"\b(kafka|controller|combined)-[0-9]+\b")]
-    private static partial Regex NodeName();
+    [GeneratedRegex(@"\n  [0-9]+\.[0-9]+ +")]
+    private static partial Regex StepNumber();
+
+    [GeneratedRegex(@"[\w-]+")]
+    private static partial Regex Name();
+
+    [GeneratedRegex(@"\([^)]*\)|in zone \w+")]
+    private static partial Regex HostOrZone();
 
     [GeneratedRegex("""'(?<text>[^']*)'|"(?<text>(\\.|[^"])*)"|(?<text>[^\s\\]+)""")]
     private static partial Regex ShellWord();

@@ -82,7 +82,7 @@ internal sealed partial class RehearsedFileTests
     {
         var scenario = new TeamCluster(TeamCluster.Acls).Rehearsal().Items[0].Read.Required;
 
-        var ofBrokers = StartsOf(scenario).Where(start => start.Node.StartsWith("kafka", StringComparison.Ordinal));
+        var ofBrokers = StartsOf(scenario).Where(start => scenario.Topology.NodeNamed(start.Node).IsBroker);
 
         Assert.That(NodeRights.WithAcl(scenario.Topology), Is.EqualTo(["User:ANONYMOUS"]));
         Assert.That(ofBrokers.Select(start => start.Lines["super.users"]), Is.Not.Empty.And.All.EqualTo("User:kafka_chaos"));
@@ -98,7 +98,7 @@ internal sealed partial class RehearsedFileTests
         var topology = scenario.Topology;
         var nodes = topology.Nodes.Where(node => node.Kind == NodeKind.Kafka).ToDictionary(node => node.Name);
         var files = nodes.ToDictionary(node => node.Key, node => node.Value.Installation?.Settings);
-        var addresses = nodes.Keys.ToDictionary(name => name, _ => "10.1.2.3");
+        var addresses = nodes.Values.ToDictionary(node => node.HostName, _ => "10.1.2.3");
         var logins = topology.Security is { } security ? new ClusterLogins(security, addresses) : null;
         List<StartedFile> starts = [];
         foreach (var action in scenario.Steps.SelectMany(step => step.Runbook?.Actions ?? []))
@@ -123,7 +123,7 @@ internal sealed partial class RehearsedFileTests
         {
             var node = nodes[name] with { Installation = new(files[name]!) };
             var written = NodeConfiguration.Of(
-                node, topology, NodeImage.Built(NodeKind.Kafka, "3.9.2"), addresses[name], logins);
+                node, topology, NodeImage.Built(NodeKind.Kafka, "3.9.2"), addresses[node.HostName], logins);
             return new(name, JavaProperties.Parse(written.Files[KafkaConfiguration.File]));
         }
     }

@@ -312,7 +312,7 @@ internal sealed class UpgradeBatchTests
     public void TheNamesOnThePageStayText()
     {
         var table = new UpgradeTable("<script>", [new("<b>", null, new(TimeSpan.FromSeconds(12), TimeSpan.FromSeconds(2.44)), null)], [new("whole-way", BatchOutcome.Passed, 0, null)]);
-        Assert.That(UpgradePage.Of(table, "runs"), Does.Contain("&lt;b&gt;").And.Contain("2.4 s").And.Contain("0 acknowledged records lost").And.Not.Contain("<b>"));
+        Assert.That(RehearsalDocument.Page(table, "runs"), Does.Contain("&lt;b&gt;").And.Contain("2.4 s").And.Contain("0 acknowledged records lost").And.Not.Contain("<b>"));
     }
 
     private static IEnumerable<Fault> FaultsOf(BatchItem item) => item.Read.Required.Steps.Select(step => step.Fault);

@@ -29,7 +29,7 @@ internal sealed class UpgradePageTests
     {
         var cluster = new TeamCluster { IsKRaft = true, Edit = text => $"unknown: [zones]\n{text}" };
 
-        Assert.That(await PageOfAsync(cluster), Does.Match("(?s)<header>.*zones.*guess.*</header>"));
+        Assert.That(await PageOfAsync(cluster), Does.Match("(?s)</h1>.*zones of the nodes are a guess.*<table"));
     }
 
     [Test]
@@ -39,7 +39,7 @@ internal sealed class UpgradePageTests
 
     [Test]
     public async Task Page_OfARollbackWithoutARun_SaysThatItWasNotTried() =>
-        Assert.That(await PageOfAsync(new TeamCluster { IsKRaft = true }), Does.Contain("old version. Not tried.</td>"));
+        Assert.That(await PageOfAsync(new TeamCluster { IsKRaft = true }), Does.Contain(">not tried</td>"));
 
     [Test, SecondTier]
     public async Task Page_OnAPhone_NamesEachCellOfItsTable()
@@ -65,7 +65,7 @@ internal sealed class UpgradePageTests
         var (console, text) = Sample.Plain(120);
 
         var result = table.Conclude(runs);
-        UpgradeConsole.Write(console, table, result, "upgrade.html");
+        RehearsalDocument.Write(console, table, result, "upgrade.html");
 
         Assert.That(Sample.Seen(text).Trim(), Does.StartWith("This doesn't tell").And.Match("passed +whole-way"));
         Assert.That(Sample.Seen(text).Split('\n'), Has.One.StartsWith("Report:").And.None.Contains("scenario passed"));
@@ -85,6 +85,6 @@ internal sealed class UpgradePageTests
         var run = new BatchRun(1, BatchOutcomes.Of(judgement), RunSummary.Of(judgement), TimeSpan.Zero, judgement);
         var started = new DateTimeOffset(2031, 5, 17, 12, 0, 0, TimeSpan.Zero);
         var result = new BatchResult("upgrade", started, TimeSpan.Zero, [new(rehearsal.Items[0].Name, [run])], false);
-        return UpgradePage.Of(await rehearsal.ReadAsync(result, CancellationToken.None), "/runs");
+        return RehearsalDocument.Page(await rehearsal.ReadAsync(result, CancellationToken.None), "/runs");
     }
 }

@@ -36,7 +36,7 @@ internal sealed class UpgradeReportTests
     }
 
     [Test]
-    public void APageGetsATableOfStages() => Assert.That(Shown("kafka", ReportFormat.Markdown, reasons: false), Does.StartWith("# Upgrade of sample from Kafka 3.6.0 to 4.3.1\n").And.Contain("\n| 7 | Run kafka-features.sh upgrade").And.Contain("\n## In the way\n"));
+    public void APageGetsEveryStage() => Assert.That(Shown("kafka", ReportFormat.Markdown, reasons: false), Does.StartWith("# Upgrade of sample from Kafka 3.6.0 to 4.3.1\n").And.Contain("\n## Stage 7: Run kafka-features.sh upgrade").And.Contain("\n## In the way\n"));
 
     [TestCase(ReportFormat.Table)]
     [TestCase(ReportFormat.Markdown)]
