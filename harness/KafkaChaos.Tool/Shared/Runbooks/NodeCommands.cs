@@ -44,8 +44,10 @@ internal static class NodeCommands
     private static Way? Replacement(NodeService service, bool isUpgraded) => service switch
     {
         { Replace: { } line, Restart: not null } => new("Before you change the image or settings of", ", turn updates off:", line),
-        { Replace: { } line } => new("Replace", ":", line),
+
+        // In a move, a playbook would write all new voters into a node's list at once.
         _ when !isUpgraded => null,
+        { Replace: { } line } => new("Replace", ":", line),
         { Start: null, Restart: null } => new("Replace", ": install the release there, and keep the settings and the data."),
         _ => new("Replace", ": name the release's image in your files."),
     };

@@ -21,8 +21,8 @@ internal sealed class RunbookDocument
 
     private const string Restarting = "To restart a node, stop it, replace it if the step names a release, and start it";
 
-    private const string Generated = "If a playbook or a container makes a node, change its release and its settings "
-        + "in your files, and replace it at every restart.";
+    private const string Generated = "If a playbook or a container makes a node, put each new release and each edit into "
+        + "your own files, too.";
 
     private readonly Dictionary<string, string> _firstSteps = [];
 
