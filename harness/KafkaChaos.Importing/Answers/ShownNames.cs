@@ -12,7 +12,8 @@ internal sealed class ShownNames
     private readonly List<FoundNode> _inOrder = [];
 
     /// <param name="draft">Every node has its zone.</param>
-    public ShownNames(Draft draft)
+    /// <param name="reserved">The names of other nodes and zones.</param>
+    public ShownNames(Draft draft, params IEnumerable<string> reserved)
     {
         var words = HostWords.Of(draft.Zones);
         foreach (var alike in draft.Nodes.GroupBy(node => (node.Zone, node.Role)))
@@ -29,7 +30,7 @@ internal sealed class ShownNames
 
         // A generated name must go on meaning its own node.
         var generated = _names.Values.Select(PlaceNames.KeyOf).ToHashSet();
-        var taken = draft.Zones.Append(SiteDistance.Clients).Select(PlaceNames.KeyOf).ToHashSet();
+        var taken = draft.Zones.Concat(reserved).Append(SiteDistance.Clients).Select(PlaceNames.KeyOf).ToHashSet();
         var named = draft.Cluster.Managed is null ? _inOrder.FindAll(node => node.KnownAs is not null) : [];
         var hosts = ShortHosts([.. named.Select(node => node.KnownAs!).Distinct()]);
         var nodesOnHost = named.CountBy(node => node.KnownAs!).ToDictionary();

@@ -25,7 +25,7 @@ public sealed class RealClusterTests
     {
         var topology = Sample("compose-regions", "docker-compose.yml");
         var topic = topology.Topics.Single();
-        Assert.That((string.Join(' ', topic.Placement![0]), string.Join(' ', topic.Observers[0]), topic.Replication), Is.EqualTo(("kafka-west-1 kafka-west-2", "kafka-east-1 kafka-east-2", 2)));
+        Assert.That((string.Join(' ', topic.Placement![0]), string.Join(' ', topic.Observers[0]), topic.Replication), Is.EqualTo(("broker-west-1 broker-west-2", "broker-east-3 broker-east-4", 2)));
         var plan = Plans.Of("it", topology, Acks.All, new PlanScope(false, false));
         Assert.That(plan.Notes, Has.One.Contains("has observers on kafka-east-1 and kafka-east-2. They don't count for acks=all"));
         Assert.That(plan.Rows.Single(row => row.Name == "zone west").Topics.Single().Readable.Answer, Is.EqualTo(Answer.No), "every replica that counts is lost");

@@ -20,7 +20,8 @@ public sealed class RunningClusterTests
     {
         var found = Of(Cluster(OnZooKeeper, Orders, Orders with { Name = "__consumer_offsets" }) with { Release = "3.9" }, new ImportAnswers { SameSite = ["none"] });
         Assert.That(found.Result.Text, Does.Contain("a: { zookeeper: 1, kafka: [101] }").And.Contain("orders: { min.insync.replicas: 2, placement: [101 5 0, 5 0 101] }").And.Not.Contain("hunter2"));
-        Assert.That(found.Topology.Topics.Single().Placement![0], Is.EqualTo((string[])["kafka-101", "kafka-5", "kafka-0"]));
+        Assert.That(found.Topology.Topics.Single().Placement![0], Is.EqualTo((string[])["k1", "k2", "k3"]));
+        Assert.That(found.Topology.Brokers.Select(broker => (broker.Name, broker.HostName)), Does.Contain(("k1", "kafka-101")));
         Assert.That(found.Topology.OwnTopics.Single().Name, Is.EqualTo("__consumer_offsets"));
         Assert.That(found.Topology.Kafka!.Version, Is.EqualTo("3.9.2"));
     }
@@ -31,7 +32,7 @@ public sealed class RunningClusterTests
         var told = Cluster(OnZooKeeper, Orders) with { Ensemble = new Dictionary<string, string> { ["server.1"] = "zk-1:2888:3888:participant;2181", ["server.2"] = "k2:2888:3888:participant;2181", ["server.3"] = "zk-3:2888:3888:observer;2181", ["version"] = "0" }, ZooKeeper = "3.8.4" };
         var found = Of(told, new ImportAnswers { Zones = ["zk-1=a", "zk-3=c"] });
         Assert.That(found.Zones, Is.EqualTo((string[])["a: zookeeper 1, kafka 1", "b: zookeeper 1, kafka 1", "c: observer 1, kafka 1"]), "k2 has a broker, whose rack is known");
-        Assert.That(found.Topology.Nodes.Where(node => node.Machine == "k2").Select(node => node.Name), Is.EquivalentTo((string[])["zookeeper-b-1", "kafka-5"]));
+        Assert.That(found.Topology.Nodes.Where(node => node.Machine == "k2").Select(node => node.Name), Is.EquivalentTo((string[])["k2-zookeeper", "k2-broker"]));
         Assert.That(found.Topology.ZooKeeper!.Version, Is.EqualTo("3.8.4"));
     }
 
@@ -67,7 +68,7 @@ public sealed class RunningClusterTests
     {
         var constraints = """{"version":1,"replicas":[{"count":2,"constraints":{"rack":"a"}}],"observers":[{"count":1,"constraints":{"rack":"b"}}]}""";
         var topic = Of(Cluster(OnZooKeeper, Orders with { Settings = new Dictionary<string, string> { ["confluent.placement.constraints"] = constraints } }), new ImportAnswers()).Topology.Topics.Single();
-        Assert.That((topic.Replication, topic.Placement![0][1], topic.Observers[0][0]), Is.EqualTo((2, "kafka-5", "kafka-0")));
+        Assert.That((topic.Replication, topic.Placement![0][1], topic.Observers[0][0]), Is.EqualTo((2, "k2", "k3")));
     }
 
     [Test]
@@ -137,7 +138,7 @@ public sealed class RunningClusterTests
     public void Fix_OnlyTheZonesOfZooKeepersAreOpen_NamesThem()
     {
         var found = Of(Cluster(OnZooKeeper, Orders), new ImportAnswers { SameSite = ["a,b"] });
-        Assert.That(PlacementFix.Objection(found.Topology), Does.Contain("the ZooKeepers (zookeeper-a-1 and").And.Not.Contain("--same-site"));
+        Assert.That(PlacementFix.Objection(found.Topology), Does.Contain("the ZooKeepers (zk-1 and").And.Not.Contain("--same-site"));
         Assert.That(found.Result.Text, Does.Contain("Nothing says where zk-1, zk-2 are"));
 
         var answered = Of(Cluster(OnZooKeeper, Orders), new ImportAnswers { SameSite = ["a,b"], Zones = ["zk-1=a", "zk-2=c"] });

@@ -182,7 +182,7 @@ internal sealed class TeamNameTests
         Assert.That(Names.Zones(zones.Split(' ')), Is.EqualTo(expected));
 
     private static Imported InSeoul(params string[] sites) =>
-        Inventory(["k1", "k2", "k3"], sites, ("north", $"{Region}2a"), ("east", $"{Region}2b"), ("south", $"{Region}2c"));
+        Inventory(["k1", "k2", "k3"], sites, ("east", $"{Region}2b"), ("=north", $"={Region}2a"), ("south", $"{Region}2c"));
 
     private static Imported Inventory(string[] brokers, string[] sites, params (string Old, string New)[] zones)
     {
@@ -194,6 +194,6 @@ internal sealed class TeamNameTests
 
     private static ReadResult Read(string topology, string step) => ScenarioReader.ReadText(
         $"question: Does it survive?\ntopology:\n  {topology.Replace("\n", "\n  ", StringComparison.Ordinal)}\n"
-        + $"load: {{ topic: orders }}\nsteps:\n  - {{ after: 1s, {step} }}\n",
+        + $"load: {{ rate: 10/s }}\nsteps:\n  - {{ after: 1s, {step} }}\n",
         "named.yaml");
 }

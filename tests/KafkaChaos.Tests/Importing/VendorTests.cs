@@ -170,7 +170,7 @@ internal sealed class VendorTests
         var found = Of(OnlySites, ("compose.yaml", "services:\n" + string.Concat(services)));
 
         Assert.That(found.Topology.ZooKeeper!.Groups.Select(group => group.Members.Count), Is.EqualTo((int[])[3, 3]));
-        Assert.That(found.Topology.ZooKeeper.Weights, Is.EquivalentTo(new Dictionary<string, int> { ["zookeeper-c-1"] = 3 }));
+        Assert.That(found.Topology.ZooKeeper.Weights, Is.EquivalentTo(new Dictionary<string, int> { ["zk5"] = 3 }));
         Assert.That(found.Survival.Reasons.Single(), Is.EqualTo("You can't lose site a or site c: the quorum is lost."));
     }
 

@@ -55,10 +55,11 @@ public sealed class ZooKeeperResourceTests
             zones: { a: { zookeeper: 1 }, b: { zookeeper: 1 }, c: { zookeeper: 1 } }
             zookeeper: { version: 3.9.4, heap: 3GiB, memory: 4GiB, disk: { size: 10GiB } }
             """;
-        var expected = HardwareAdvice.Of(ScenarioReader.ReadOwnTopology(Written, "written.yaml").Topology!).ToList();
 
         var topology = Imported.Of(Imported.OnlySites, ("values.yaml", text)).Topology;
 
+        var expected = HardwareAdvice.Of(ScenarioReader.ReadOwnTopology(Written, "written.yaml").Topology!)
+            .Select(advice => PlaceNames.Translate(advice, topology.Nodes));
         Assert.That(HardwareAdvice.Of(topology).ToList(), Has.Count.EqualTo(2).And.EqualTo(expected));
         Assert.That(topology.Ensemble.Select(node => node.Resources.Memory), Has.All.EqualTo(4 * GiB));
         Assert.That(topology.StatesLimits, Is.False, "a run stays small");

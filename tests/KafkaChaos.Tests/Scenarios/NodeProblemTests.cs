@@ -11,7 +11,7 @@ public sealed class NodeProblemTests
 
     [TestCase("observers: 1", "observers: §1000", "topology.zones.c.observers", "from 0 to 999", "given 1000")]
     [TestCase("is: kafka", "is: §broker", "topology.zones.c.nodes.archive.is", "unknown value", "given broker", "allowed: zookeeper, observer, kafka, controller, combined")]
-    [TestCase("second: { is: zookeeper }", "second: { is: zookeeper, §role: x }", "topology.zones.c.nodes.second.role", "unknown key", "allowed: is, id, settings, memory, heap, disk")]
+    [TestCase("second: { is: zookeeper }", "second: { is: zookeeper, §role: x }", "topology.zones.c.nodes.second.role", "unknown key", "allowed: is, id, shown-as, settings, memory, heap, disk")]
     [TestCase("archive: { is: kafka, ", "archive: §{ ", "topology.zones.c.nodes.archive.is", "missing")]
     [TestCase("num.io.threads: 2", "§broker.id: 7", "topology.zones.c.nodes.archive.settings.broker.id", "KafkaChaos sets this itself")]
     [TestCase("num.io.threads: 2", "§zookeeper.session.timeout.ms: 9000", "topology.zones.c.nodes.archive.settings.zookeeper.session.timeout.ms", "must be the same on all nodes")]

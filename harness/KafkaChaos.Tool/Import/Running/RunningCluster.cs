@@ -26,7 +26,7 @@ internal static class RunningCluster
             cluster.Say(Part.Kafka, "Only some of the brokers have a broker.rack, so Kafka can't spread replicas over racks.");
         }
 
-        cluster.Nodes.AddRange(brokers.Select((broker, place) => new FoundNode(broker.Name, broker.Role) { Id = told.Brokers[place].Id, KnownAs = broker.Name.Contains(':', StringComparison.Ordinal) ? null : broker.Name, Deployed = DeployedOf(told.Brokers[place]), Zone = broker.Zone, Machine = MachineOf(told.Brokers[place], told.Brokers) }));
+        cluster.Nodes.AddRange(brokers.Select((broker, place) => new FoundNode(broker.Name, broker.Role) { Id = told.Brokers[place].Id, KnownAs = OwnHostOf(told.Brokers[place], told.Brokers), Deployed = DeployedOf(told.Brokers[place]), Zone = broker.Zone, Machine = MachineOf(told.Brokers[place], told.Brokers) }));
         SharedSettings.Add(cluster, Part.Kafka, cluster.KafkaSettings, [.. brokers.Where(broker => broker.Settings.Count > 0)]);
         cluster.Kafkas.AddRange(brokers);
         cluster.Implied = told.Brokers.SelectMany(broker => broker.Secrets).Distinct()
@@ -205,6 +205,10 @@ internal static class RunningCluster
             cluster.Say(Part.Zones, $"{(missing.Count == 1 ? "Broker" : "Brokers")} {string.Join(", ", missing)} should have copies of partitions, and {(missing.Count == 1 ? "is" : "are")} down. The plan counts as if {(missing.Count == 1 ? "it" : "they")} ran. Import again when that is fixed.");
         }
     }
+
+    /// <summary>Null if the broker shares its host, or that is only an address. Then its id is the better name.</summary>
+    public static string? OwnHostOf(BrokerAnswer broker, IReadOnlyList<BrokerAnswer> all) =>
+        NameOf(broker, all) == broker.Host && Uri.CheckHostName(broker.Host) == UriHostNameType.Dns ? broker.Host : null;
 
     private static DeployedNode DeployedOf(BrokerAnswer broker) =>
         new(broker.Id, new() { Host = Deployments.Host(new("", broker.Host)), Port = broker.Port });

@@ -32,9 +32,10 @@ internal static class RunningTopology
         var isKRaft = cluster.ZooKeeper.Count == 0 && settings.GetValueOrDefault("zookeeper.connect") is not { Length: > 0 };
         var hasRacks = told.Brokers.All(broker => broker.Rack is not null);
         var hasZooKeepers = cluster.Nodes.Any(node => cluster.ZooKeeperOf(node) is not null);
+        var unlisted = Unlisted(told, ids, hasRacks);
         var text = $"""
             unknown: [voters]
-            zones: {YamlText.Map(Zones(told, cluster, ids, hasRacks))}
+            zones: {YamlText.Map(Zones(unlisted, cluster, ids))}
             {(hasZooKeepers ? $"zookeeper: {YamlText.Map([("version", UnknownZooKeeper)])}" : "")}
             kafka:
               version: {ReleaseNames.Kafka(told.Release)?.Version ?? UnknownKafka}
@@ -47,7 +48,10 @@ internal static class RunningTopology
                 placement: {YamlText.List(Placement([.. told.Brokers.Select(broker => (broker.Id, broker.Rack ?? ""))], replicas).Select(row => string.Join(' ', row)))}
 
             """;
-        return (YamlMap)YamlDocument.Parse(text, topic, new Problems())!;
+        var topology = (YamlMap)YamlDocument.Parse(text, topic, new Problems())!;
+        var listed = cluster.Nodes.SelectMany(node => new[] { node.Name, node.Zone });
+        var names = new ShownNames(new(new("") { Nodes = unlisted }), listed);
+        return names.AreGiven ? YamlEdit.Put(topology, names.Write(), TeamNames.Key) : topology;
     }
 
     /// <summary>Of a topic of which every broker leads one partition: the brokers of each, in other racks than its leader as far as there are any.</summary>
@@ -65,15 +69,26 @@ internal static class RunningTopology
     }
 
     // Of nodes that the user didn't list, their racks tell.
-    private static IEnumerable<(string Zone, string Nodes)> Zones(ClusterAnswers told, ClusterPlace cluster, IReadOnlyDictionary<string, int> ids, bool hasRacks)
+    private static List<FoundNode> Unlisted(ClusterAnswers told, IReadOnlyDictionary<string, int> ids, bool hasRacks) =>
+    [
+        .. told.Brokers.ExceptBy(ids.Values, broker => broker.Id).OrderBy(broker => broker.Id).Select(broker =>
+            new FoundNode(broker.Host, NodeRole.Broker)
+            {
+                Id = broker.Id,
+                KnownAs = RunningCluster.OwnHostOf(broker, told.Brokers),
+                Zone = hasRacks ? broker.Rack![..Math.Min(broker.Rack!.Length, LongestZone)] : "all",
+            }),
+    ];
+
+    private static IEnumerable<(string Zone, string Nodes)> Zones(List<FoundNode> unlisted, ClusterPlace cluster, IReadOnlyDictionary<string, int> ids)
     {
         var named = cluster.Nodes.ToLookup(node => node.Zone);
-        var others = told.Brokers.Where(broker => !ids.Values.Contains(broker.Id)).ToLookup(broker => hasRacks ? broker.Rack![..Math.Min(broker.Rack!.Length, LongestZone)] : "all");
+        var others = unlisted.ToLookup(broker => broker.Zone!);
         foreach (var zone in named.Select(zone => zone.Key).Union(others.Select(zone => zone.Key)).Order(StringComparer.Ordinal))
         {
             yield return (zone, YamlText.Map(
             [
-                .. others.Contains(zone) ? new[] { ("kafka", YamlText.List(others[zone].Select(broker => Text(broker.Id)))) } : [],
+                .. others.Contains(zone) ? new[] { ("kafka", YamlText.List(others[zone].Select(broker => Text(broker.Id!.Value)))) } : [],
                 .. named.Contains(zone) ? new[] { RunningClusterReader.Named(named[zone].Select(node => (node.Name, ids.TryGetValue(node.Name, out var id) ? id : (int?)null))) } : [],
             ]));
         }

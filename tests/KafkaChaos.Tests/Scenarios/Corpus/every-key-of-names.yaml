@@ -2,7 +2,8 @@
 # A new address can't be in a scenario with a distance, several hosts or TLS, as every-key.yaml has them.
 question: Are the faults of names read?
 topology:
-  zones: { a: { zookeeper: 1 }, b: { zookeeper: 1 }, c: { zookeeper: 1 } }
+  zones: { a: { zookeeper: 1 }, b: { zookeeper: 1 }, c: { nodes: { third: { is: zookeeper, shown-as: zk03 } } } }
+  names: { a: { zookeeper: [zk01] } }
   zookeeper: { version: 3.9.4 }
 steps:
   - { after: 5s, new-address: { zone: [a, b], rolling: zone } }
