@@ -178,11 +178,13 @@ internal sealed class AnswerOptions
 
     /// <summary>Prints the warnings of an import. Those that need no action take <c>--verbose</c>.</summary>
     /// <remarks>If a suite will store the answers, the hints name its keys, because options are then refused.</remarks>
-    public static void Show(ParseResult parsed, ImportResult result, Func<Remark, bool> shows, string? suite = null)
+    public static void Show(
+        ParseResult parsed, ImportResult result, Func<Remark, bool> shows, string? suite = null, Action<string>? tell = null)
     {
+        tell ??= Prompt.Tell;
         foreach (var problem in result.Problems)
         {
-            Prompt.Tell($"{problem}");
+            tell($"{problem}");
         }
 
         var remarks = result.SkippedFiles is { } skipped
@@ -192,7 +194,7 @@ internal sealed class AnswerOptions
         foreach (var remark in shown.OrderBy(remark => (remark.IsUnconfirmed, remark.Part)))
         {
             var text = suite is null ? remark.Text : OwnFilesReader.WithKeys(remark.Text, $"the import line of {suite}");
-            Prompt.Tell($"- {(remark.IsUnconfirmed ? "Unconfirmed: " : "")}{text}");
+            tell($"- {(remark.IsUnconfirmed ? "Unconfirmed: " : "")}{text}");
         }
     }
 

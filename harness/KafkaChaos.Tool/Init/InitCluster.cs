@@ -187,7 +187,10 @@ internal sealed class InitCluster
     private static SourceFile Follow(ParseResult parsed, IReadOnlyList<string> paths, ImportResult imported, InitDraft draft)
     {
         var canFollow = draft.CanFollow(paths);
-        AnswerOptions.Show(parsed, imported, _ => true, canFollow ? draft.SuitePath : null);
+
+        // Unless a question may follow them, the warnings come after the answer.
+        Action<string> tell = Prompt.IsPossible ? Prompt.Tell : warning => draft.Notes.Add(SafeText.Line(warning));
+        AnswerOptions.Show(parsed, imported, _ => true, canFollow ? draft.SuitePath : null, tell);
         AskForSiteNames(imported);
         AskToConfirm(imported, areDoubtsShown: true);
         if (!canFollow)

@@ -69,7 +69,10 @@ internal static class InitVerb
 
     private static int Show(ParseResult parsed, Document document)
     {
-        TerminalRenderer.Write(StandardOutput.Console(), document, Details.AreWanted(parsed));
+        // A script can search for a note that is one line.
+        var console = StandardOutput.Console();
+        console.Profile.Width = console.Profile.Out.IsTerminal ? console.Profile.Width : int.MaxValue;
+        TerminalRenderer.Write(console, document, Details.AreWanted(parsed));
         return ExitCode.Passed;
     }
 }

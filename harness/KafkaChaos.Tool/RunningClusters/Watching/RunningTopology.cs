@@ -75,7 +75,7 @@ internal static class RunningTopology
             new FoundNode(broker.Host, NodeRole.Broker)
             {
                 Id = broker.Id,
-                KnownAs = RunningCluster.OwnHostOf(broker, told.Brokers),
+                KnownAs = Importing.RunningCluster.OwnHostOf(broker, told.Brokers),
                 Zone = hasRacks ? broker.Rack![..Math.Min(broker.Rack!.Length, LongestZone)] : "all",
             }),
     ];

@@ -16,7 +16,7 @@ public sealed class FirstDayTests
     {
         using var repository = new TeamRepository().With(Files);
 
-        var (_, plan) = await repository.AnswerAsync("kafkachaos plan", Dialog[..^4]);
+        var (_, plan) = await repository.AnswerAsync("kafkachaos plan", Dialog[..^5]);
         Assert.That(plan, Does.Contain($"can't lose site {Building}"));
 
         var (code, screen) = await repository.AnswerAsync(Init, Dialog);

@@ -34,7 +34,7 @@ public sealed class InitTests
     {
         var output = await TypeAsync($"cp -r \"$samples/{sample}\" deploy; kafkachaos init");
 
-        Assert.That(output, Does.EndWith("\n  kafkachaos run resilience/nightly.yaml"));
+        Assert.That(output, Does.Contain("Next, run the suite once:\n  kafkachaos run resilience/nightly.yaml"));
         Assert.That(await TypeAsync("kafkachaos validate resilience"), Does.Contain("10 of 10 scenarios will run"));
         Assert.That(TextOf(".github/workflows/kafkachaos.yml"), Does.Contain("resilience/nightly.yaml"));
     }

@@ -86,7 +86,7 @@ internal sealed class AcceptedBugTests
         var ensemble = TeamRepository.Ensemble(1, 2, 3).Replace("3.9.4", "3.8.6", StringComparison.Ordinal);
         using var repository = new TeamRepository().With(("compose.yaml", ensemble));
 
-        var warned = await repository.TypeAsync(Init);
+        var warned = await repository.TypeAsync($"{Init} --verbose");
         Assert.That(warned, Does.Contain("The nightly job tests ZooKeeper 3.8.6, and may meet its bug ZOOKEEPER-4712"));
         Assert.That(repository.TextOf(Suite), Does.Not.Contain("accepted"));
 
