@@ -6,8 +6,8 @@ namespace KafkaChaos.Reports;
 /// <summary>One thing of a run that a person wants to be told.</summary>
 internal sealed record Told(TimeSpan At, string Text)
 {
-    /// <summary>The same for a log that has only the main changes.</summary>
-    public string Brief { get; init; } = Text;
+    /// <summary>The same for a log that has only the main changes; null if it is none of them.</summary>
+    public string? Brief { get; init; } = Text;
 }
 
 /// <summary>A run as it goes on: where it stands, and in words what of it is worth telling.</summary>
@@ -77,7 +77,8 @@ internal sealed class NotableChange
             Partitions.Add(assignment);
         }
 
-        return [.. before.Concat(_sentences.After(one))];
+        var isDetail = _sentences.IsDetail(one);
+        return [.. before.Concat(_sentences.After(one)).Select(told => isDetail ? told with { Brief = null } : told)];
     }
 
     /// <summary>Counts an acknowledgement.</summary>

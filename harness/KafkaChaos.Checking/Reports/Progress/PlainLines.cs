@@ -16,7 +16,6 @@ internal sealed class PlainLines(Scenario scenario, bool isVerbose)
     private static readonly TimeSpan LongestSilence = TimeSpan.FromMinutes(5);
 
     private readonly NotableChange _story = new(scenario);
-    private readonly HashSet<int> _toldSteps = [];
     private TimeSpan _toldAt;
     private TimeSpan _statusAt;
     private long _statusTotal;
@@ -24,8 +23,8 @@ internal sealed class PlainLines(Scenario scenario, bool isVerbose)
     private bool _isStalled;
 
     public IEnumerable<string> Add(HistoryEvent recorded) => _story.Add(recorded)
-        .Where(_ => isVerbose || !IsDetail(recorded))
-        .Select(told => Line(told.At, isVerbose ? told.Text : told.Brief));
+        .Where(told => isVerbose || told.Brief is not null)
+        .Select(told => Line(told.At, isVerbose ? told.Text : told.Brief!));
 
     public void Add(Acknowledgement one) => _story.Add(one);
 
@@ -51,20 +50,9 @@ internal sealed class PlainLines(Scenario scenario, bool isVerbose)
         }
         else if (isVerbose || (now - _toldAt).Ticks >= silence)
         {
-            yield return Line(now, "  " + StatusLine.Of(_story, rate) + Waiting());
+            yield return Line(now, "  " + StatusLine.Of(_story, rate, hasPartitions: isVerbose) + Waiting());
         }
     }
-
-    // These follow from the steps, as do the parts of a step, such as each stop and start of a rolling restart.
-    // But when somebody else changes the cluster, the changes of its nodes are all that there is to tell.
-    private bool IsDetail(HistoryEvent recorded) => recorded switch
-    {
-        FaultApplied or ControllerSeen or PartitionState or ReplicaAssignment or StillWaiting or StartDeferred => true,
-        FaultRequested { Step: >= 0 } request => !_toldSteps.Add(request.Step),
-        MemberRole or BrokerRegistration or NodeProcess { Change: ProcessChange.Started } =>
-            scenario is not { Topology.Exists: true, Steps.Count: 0 },
-        _ => false,
-    };
 
     // Only these waits have no fixed length, so they can make a run seem stuck.
     private string Waiting()

@@ -14,6 +14,7 @@ internal sealed class Sentences(NotableChange story)
     private readonly Dictionary<(TimeSpan From, string Condition), string> _waits = [];
     private readonly Dictionary<string, MemberMode> _modes = [];
     private readonly Dictionary<int, bool> _registered = [];
+    private readonly HashSet<int> _toldSteps = [];
     private int? _lastController;
     private readonly HashSet<string> _controllers = [.. story.Scenario.Topology.Controllers.Select(node => node.Name)];
     private bool _whole;
@@ -67,6 +68,20 @@ internal sealed class Sentences(NotableChange story)
         RunEnded ended => [new(one.At, OfEnd(ended))],
         LeftoverAudit audit => [new(one.At, OfAudit(audit))],
         _ => ServiceWords.Of(one) is { } text ? [new(one.At, text)] : [],
+    };
+
+    /// <summary>Whether only a verbose log tells of it. Ask once for each event.</summary>
+    /// <remarks>
+    /// These follow from the steps, as do the parts of a step, such as each stop and start of a rolling restart.
+    /// But when somebody else changes the cluster, the changes of its nodes are all that there is to tell.
+    /// </remarks>
+    public bool IsDetail(HistoryEvent recorded) => recorded switch
+    {
+        FaultApplied or ControllerSeen or PartitionState or ReplicaAssignment or StillWaiting or StartDeferred => true,
+        FaultRequested { Step: >= 0 } request => !_toldSteps.Add(request.Step),
+        MemberRole or BrokerRegistration or NodeProcess { Change: ProcessChange.Started } =>
+            story.Scenario is not { Topology.Exists: true, Steps.Count: 0 },
+        _ => false,
     };
 
     private bool IsNews(NodeProcess process) => story.Nodes.Runs(process.Node) == (process.Change == ProcessChange.Exited);

@@ -8,7 +8,8 @@ internal static class StatusLine
 {
     /// <param name="story">The run until now.</param>
     /// <param name="perSecond">Acknowledgements a second, or quorum writes where there is no load.</param>
-    public static string Of(NotableChange story, double perSecond)
+    /// <param name="hasPartitions">Whether it counts their leaders and replicas.</param>
+    public static string Of(NotableChange story, double perSecond, bool hasPartitions = true)
     {
         var parts = new List<string>();
         if (story.Phase is Phase.WarmingUp or Phase.Load or Phase.Recovering)
@@ -26,7 +27,7 @@ internal static class StatusLine
         parts.Add(story is { Phase: null or Phase.StartingCluster, Nodes.Up: 0 }
             ? $"waiting for {Plurals.Count(story.Nodes.Members.Count, "node")}"
             : $"{story.Nodes.Up} of {story.Nodes.Members.Count} nodes up");
-        if (story.Partitions.Expected > 0 && story.Phase is Phase.WarmingUp or Phase.Load or Phase.Recovering)
+        if (hasPartitions && story.Partitions.Expected > 0 && story.Phase is Phase.WarmingUp or Phase.Load or Phase.Recovering)
         {
             var (led, inSync) = story.Partitions.CountLive();
             parts.Add($"{led} of {story.Partitions.Expected} partitions have a leader, {inSync} are fully in sync");
