@@ -86,7 +86,7 @@ internal sealed class MainUseTests : ClusterTest
         var lost = lostByNodesDown[2].Single()!.Value;
         Assert.That(lost, Is.Positive);
         var figure = lost.ToString("N0", CultureInfo.InvariantCulture);
-        Assert.That(await ReadPageAsync("spread.html"), Does.Match($"Records lost</h3><b>.*?{figure}</b>"));
+        Assert.That(await ReadPageAsync("spread.html"), Does.Match($"data-title=\"Records lost\"[^>]*>{figure}<"));
     }
 
     private string Results => Path.Combine(Runs, "runs");

@@ -103,7 +103,8 @@ internal sealed class ResultOptions(params string[] ownFormats)
         }
         else
         {
-            SpreadConsole.Write(StandardOutput.Console(), columns, page, throughput);
+            var document = new SpreadDocument(columns, page, throughput).Whole();
+            TerminalRenderer.Write(StandardOutput.Console(), document, AreVerbose(parsed));
         }
     }
 

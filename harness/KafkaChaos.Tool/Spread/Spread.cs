@@ -51,9 +51,13 @@ internal static class Spread
     public static string WritePage(IReadOnlyList<SpreadColumn> columns, string runs, long throughput)
     {
         var page = new BatchFolder(runs, _ => { }).Spread;
-        WholeFile.Write(page, SpreadPage.Of(columns, runs, throughput));
+        WholeFile.Write(page, new SpreadDocument(columns, page, throughput).Page());
         return page;
     }
+
+    /// <summary>Whether the plan promises that every topic can be written after that loss.</summary>
+    public static bool KeepsWriting(PlanRow loss) =>
+        loss.Quorum is null or { Answer: Answer.Yes } && loss.Topics.All(topic => topic.Writable.Answer == Answer.Yes);
 
     // A layout that runs with other releases than its own gets a column for each.
     private static string NameOf(Layout layout, Topology launched) =>
@@ -69,12 +73,12 @@ internal static class Spread
             runs.AddRange(SpreadRun.Of(await RecordedRun.ReadAsync(folder, token)) is { } run ? [run] : []);
         }
 
-        var hasPassed = entry.Outcome is BatchOutcome.Passed or BatchOutcome.Damaged;
+        var isSound = entry.Outcome is BatchOutcome.Passed or BatchOutcome.Damaged or BatchOutcome.NotRun;
         var trouble = string.Join(' ', [$"Site {site}: {BatchOutcomes.Word(entry.Outcome)}.", .. entry.Reasons]);
         var earlyUndo = runs.Exists(run => run.IsInconclusive)
             ? $"Site {site} was back before the failover had ended. Let the scenario wait longer before its undo."
             : null;
-        return new(site, runs) { Trouble = hasPassed ? earlyUndo : trouble, Report = entry.Report };
+        return new(site, runs) { Trouble = isSound ? earlyUndo : trouble, Report = entry.Report };
     }
 
     private static IEnumerable<BatchItem> On(BatchItem item, Layout layout)
@@ -91,9 +95,7 @@ internal static class Spread
             where loss is { Kind: LossKind.Single, Unit: Unit.Domain, Nodes.Count: > 0 }
             let site = topology.DomainOf(topology.NodeNamed(loss.Nodes[0]))
             let losesRecords = loss.Topics.Any(topic => topic.LostByPowerLoss.Answer == Answer.Yes)
-            let keepsWriting = loss.Quorum is null or { Answer: Answer.Yes }
-                && loss.Topics.All(topic => topic.Writable.Answer == Answer.Yes)
-            let failover = keepsWriting ? waits.Limit(SlowFailover) : (TimeSpan?)null
+            let failover = KeepsWriting(loss) ? waits.Limit(SlowFailover) : (TimeSpan?)null
             let mayStop = PredictedOutages(loss)
             let named = item with { Name = $"{layout.Name} without {site}", Layout = layout, Arguments = [] }
             select BatchVariants.Fit(named, SiteLoss.On(item.Read, layout, site, losesRecords, mayStop, waits.Outage, failover));

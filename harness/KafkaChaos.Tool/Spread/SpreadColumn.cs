@@ -9,7 +9,10 @@ internal enum SpreadResult
     StoppedWriting,
     LostQuorum,
 
-    /// <summary>It was seen to keep its records and to write without each of its sites.</summary>
+    /// <summary>Nothing happened in these runs, but its plan allows lost records or a stop.</summary>
+    Lucky,
+
+    /// <summary>It was seen to keep its records and to write without each of its sites, as its plan promises.</summary>
     KeptWriting,
     NotProved,
 }
@@ -32,6 +35,23 @@ internal sealed record SpreadColumn(string Name, Topology Topology, Plan Plan, I
     public string Argument { get; init; } = Name;
 
     public bool IsBuiltIn { get; init; }
+
+    public bool HasResult => Sites.Any(site => site.Runs.Count > 0);
+
+    public int Servers => Topology.Nodes.DistinctBy(node => node.Machine ?? node.Name).Count();
+
+    public int SiteCount => Topology.Nodes.DistinctBy(Topology.DomainOf).Count();
+
+    /// <summary>Those that have a node.</summary>
+    public IReadOnlyList<string> Zones => [.. Topology.Zones.Select(zone => zone.Name).Intersect(Topology.Nodes.Select(node => node.Zone))];
+
+    public ZoneTraffic? Traffic { get; } = ZoneTraffic.Of(Topology);
+
+    /// <summary>Whether its plan fails to rule out that a site takes records with it.</summary>
+    public bool MayLose => SiteLosses.Any(loss => loss.Topics.Any(topic => topic.LostByPowerLoss.Answer != Answer.No));
+
+    /// <summary>Whether its plan fails to promise that writing goes on without each site.</summary>
+    public bool MayStop => SiteLosses.Any(loss => !Spread.KeepsWriting(loss));
 
     public SpreadSite Worst => Sites.MaxBy(site =>
         (site.Lost, site.HasProvedStop, site.HasProvedQuorumLoss, site.Waits, !site.KeepsQuorum, site.Runs.Count == 0, site.Pauses.DefaultIfEmpty().Max()))!;
@@ -61,7 +81,7 @@ internal sealed record SpreadColumn(string Name, Topology Topology, Plan Plan, I
         { Lost: > 0 } => SpreadResult.LostRecords,
         { HasProvedStop: true } => SpreadResult.StoppedWriting,
         { HasProvedQuorumLoss: true } => SpreadResult.LostQuorum,
-        { Waits: false, KeepsQuorum: true } when IsComplete => SpreadResult.KeptWriting,
+        { Waits: false, KeepsQuorum: true } when IsComplete => MayLose || MayStop ? SpreadResult.Lucky : SpreadResult.KeptWriting,
         _ => SpreadResult.NotProved,
     };
 
@@ -75,6 +95,8 @@ internal sealed record SpreadColumn(string Name, Topology Topology, Plan Plan, I
 
     /// <summary>The sites that lost nodes.</summary>
     public IReadOnlyList<string> Struck => [.. Topology.Nodes.Where(node => Down.Contains(node.Name)).Select(Topology.DomainOf).Distinct()];
+
+    private IEnumerable<PlanRow> SiteLosses => Plan.Rows.Where(row => row is { Kind: LossKind.Single, Unit: Unit.Domain });
 
     private bool HasEverySite => !Topology.Nodes.Select(Topology.DomainOf).Except(Sites.Select(site => site.Name)).Any();
 }

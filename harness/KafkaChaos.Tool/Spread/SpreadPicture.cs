@@ -17,9 +17,38 @@ internal static class SpreadPicture
     // Of more servers of a kind in one zone, the number is written.
     private const int MostAlike = 4;
 
-    /// <param name="column">What is drawn.</param>
-    /// <param name="width">Of the widest layout beside it, so that all are drawn to one scale.</param>
-    public static string Of(SpreadColumn column, int width)
+    private const double Scale = 0.82;
+    private const int NarrowestFigure = 215;
+
+    private const string Key = """
+        <ul class="key small">
+        <li><svg viewBox="0 0 20 20" aria-hidden="true"><rect class="copy" x="2" y="2" width="16" height="16" rx="2"/></svg>a server that keeps copies of records</li>
+        <li><svg viewBox="0 0 20 20" aria-hidden="true"><circle class="vote" cx="10" cy="10" r="8"/></svg>a server with a vote: the rest can take over only with more than half of the votes</li>
+        <li><svg viewBox="0 0 20 20" aria-hidden="true"><rect class="dark" width="20" height="20" rx="3"/><path class="bolt" d="M11 2 4 11.5h5L8 18l7-9.5h-5z"/></svg>without power</li>
+        </ul>
+        """;
+
+    /// <summary>The layouts side by side, each without its worst site; empty if there is none.</summary>
+    public static string Of(IReadOnlyList<SpreadColumn> columns, Func<SpreadColumn, string> nameOf, SpreadColumn? recommended)
+    {
+        var figures = columns.Select(column => Figure(column, nameOf(column), column == recommended));
+        return columns.Count == 0 ? "" : $"<div class=\"layouts\">{string.Concat(figures)}</div>{Key}";
+    }
+
+    private static string Figure(SpreadColumn column, string name, bool isRecommended)
+    {
+        var width = 2 + column.Topology.Zones.Select(zone => zone.Domain).Distinct().Sum(site => WidthOf(column.Topology, site) + Gap);
+        var outcome = isRecommended ? "Recommended" : SpreadWords.Outcome(column);
+
+        // A team knows its own servers by name.
+        var down = column.IsBuiltIn ? "" : $". Without power: {Names.Some(column.Down)}";
+        var places = $"{Plurals.Count(column.Servers, "server")} in {SpreadWords.ZonesOf(column.Zones)}{down}";
+        return Invariant($"""<figure class="{Html.Class(column.Tone)}" style="width: {Math.Max(width * Scale, NarrowestFigure):0}px">""")
+            + $"{Drawing(column, width)}<figcaption><b>{Html.Text(name)}</b>"
+            + $"""<b class="outcome">{outcome}</b><span class="small soft">{Html.Text(places)}</span></figcaption></figure>""";
+    }
+
+    private static string Drawing(SpreadColumn column, int width)
     {
         var drawing = new StringBuilder();
         var left = 2;
@@ -38,7 +67,7 @@ internal static class SpreadPicture
             var middle = left + (own / 2);
             foreach (var (zone, nodes) in site.Zip(zones))
             {
-                Add(drawing, $"""<text x="{middle}" y="127">{Html.Text(zone.Name)}</text>""");
+                Add(drawing, $"""<text x="{middle}" y="127">{Html.Text(LabelOf(zone))}</text>""");
                 Row(drawing, nodes.Count(node => node.IsBroker), middle, 97, isCopy: true, isDark);
                 Row(drawing, nodes.Count(IsVoter), middle, 71, isCopy: false, isDark);
                 middle += own;
@@ -48,18 +77,20 @@ internal static class SpreadPicture
             left += house + Gap;
         }
 
-        return Invariant($"""<svg class="picture" viewBox="0 0 {width} {Height}" role="img" aria-label="{Html.Text(Label(column))}">{drawing}</svg>""");
+        return Invariant($"""<svg class="picture" width="{width * Scale:0}" viewBox="0 0 {width} {Height}" role="img" aria-label="{Html.Text(Label(column))}">{drawing}</svg>""");
     }
-
-    /// <summary>How wide a layout is.</summary>
-    public static int WidthOf(Topology topology) => 2 + topology.Zones.Select(zone => zone.Domain).Distinct().Sum(site => WidthOf(topology, site) + Gap);
 
     private static int WidthOf(Topology topology, string site)
     {
         var zones = topology.Zones.Where(zone => zone.Domain == site).Select(zone => NodesOf(topology, zone)).ToList();
         var most = zones.Max(nodes => Math.Max(nodes.Count(node => node.IsBroker), nodes.Count(IsVoter)));
-        return Math.Max(Margin + (Letter * site.Length), zones.Count * (10 + (Step * Math.Clamp(most, 2, MostAlike))));
+        var label = topology.Zones.Where(zone => zone.Domain == site).Max(zone => LabelOf(zone).Length);
+        var zoneWidth = 10 + Math.Max(Letter * label, Step * Math.Clamp(most, 2, MostAlike));
+        return Math.Max(Margin + (Letter * site.Length), zones.Count * zoneWidth);
     }
+
+    // The caption has the region.
+    private static string LabelOf(Zone zone) => PlaceNames.WithoutRepeatedRegions([zone.Name, zone.Name])[1];
 
     private static List<Node> NodesOf(Topology topology, Zone zone) => [.. topology.Nodes.Where(node => node.Zone == zone.Name)];
 

@@ -25,7 +25,7 @@ internal sealed class SpreadProgress(BatchPlan plan, string runs, TextWriter wri
         writer.WriteLine($"{Plurals.Count(all.Count, "run")} will take about {Minutes(all)}.{early}");
     }
 
-    /// <summary>A terminal keeps its panel. Elsewhere, each run would bury the answer under some 70 lines.</summary>
+    /// <summary>A terminal keeps its panel. Elsewhere, each run would bury the answer under a dozen lines.</summary>
     public IProgressView Shorten(IProgressView view) => IsVerbose || view is LiveProgress ? view : new WithoutEvents(view);
 
     /// <summary>Gives the first answer once, if its runs have ended and others have not.</summary>
@@ -41,18 +41,15 @@ internal sealed class SpreadProgress(BatchPlan plan, string runs, TextWriter wri
             return;
         }
 
-        var columns = await Spread.ReadAsync(plan with { Items = _first }, soFar, CancellationToken.None, BuiltIns.Layouts);
+        var columns = await Spread.ReadAsync(plan, soFar, CancellationToken.None, BuiltIns.Layouts);
         var page = Spread.WritePage(columns, runs, plan.Throughput);
-        string[] lines =
-        [
-            "",
-            $"First answer. {SpreadWords.Occasion}",
-            .. SpreadHeadline.Of(columns).Select(sentence => $"  {sentence}"),
-            $"So far: {page}",
-            $"{Plurals.Count(left.Count, "more run")} will take about {Minutes(left, PaceOf(soFar))}. "
-                + "Ctrl-C ends with what is known by then.",
-        ];
-        await writer.WriteLineAsync(string.Join('\n', lines.Select(SafeText.Line)));
+        var rest = $"{Plurals.Count(left.Count, "more run")} will take about {Minutes(left, PaceOf(soFar))}.";
+        var answer = new Document()
+            .Heading("First answer")
+            .Append(new SpreadDocument(columns, page, plan.Throughput).SoFar())
+            .Paragraph($"{rest} Ctrl-C ends with what is known by then.");
+        await writer.WriteLineAsync();
+        TerminalRenderer.Write(StandardOutput.Plain(writer), answer);
     }
 
     private static List<BatchItem> FirstOf(BatchPlan plan)

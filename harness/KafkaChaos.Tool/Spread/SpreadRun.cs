@@ -24,6 +24,9 @@ internal sealed record SpreadRun(IReadOnlyList<string> Down, long Acknowledged, 
     /// <summary>Whether its verdict is inconclusive, or the site was back before an ordinary failover had ended.</summary>
     public bool IsInconclusive { get; init; }
 
+    /// <summary>Why the damage came, as the run's own result says; null if it doesn't.</summary>
+    public string? Cause { get; init; }
+
     /// <returns>Null unless a site was lost and came back, and the run came to its end with a count of the lost records.</returns>
     public static SpreadRun? Of(RecordedRun run)
     {
@@ -56,6 +59,7 @@ internal sealed record SpreadRun(IReadOnlyList<string> Down, long Acknowledged, 
             keepsQuorum)
         {
             Write = Writes(trial.History, loss.At).PerMille(500),
+            Cause = judgement.Summary.Why,
             AtRisk = impact.AcknowledgedBeforePowerFailure,
             IsInconclusive = judgement.Verdict == Verdict.Inconclusive || wasUndoneEarly,
         };

@@ -8,6 +8,9 @@ internal sealed record SpreadSite(string Name, IReadOnlyList<SpreadRun> Runs)
     /// <summary>Why a run did not go as planned; null if all did.</summary>
     public string? Trouble { get; init; }
 
+    /// <summary>False if the batch ended before a run without this site did.</summary>
+    public bool IsRun => Runs.Count > 0 || Trouble is not null;
+
     /// <summary>The page of the run that decides; null if there is none.</summary>
     public string? Report { get; init; }
 

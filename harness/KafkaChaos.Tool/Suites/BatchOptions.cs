@@ -62,7 +62,7 @@ internal sealed class BatchOptions
 
     public Option<string?> Throughput { get; } = new("--throughput")
     {
-        Description = "What your producers write. A spread computes the traffic between sites from it. [default: 1MB/s]",
+        Description = "What your producers write. A spread computes the traffic between zones from it. [default: 1MB/s]",
         HelpName = "rate",
     };
 

@@ -20,7 +20,7 @@ internal sealed class RackTests
         var east = plan.Rows.Single(row => row.Name.StartsWith("site east", StringComparison.Ordinal));
         Assert.That(east.Topics.Single().LostByPowerLoss.Answer == Answer.No, Is.EqualTo(lost == Answer.No));
         Assert.That(plan.Notes.Any(note => note.Contains("only look spread", StringComparison.Ordinal)), Is.EqualTo(lost == Answer.Yes));
-        Assert.That(SiteTraffic.Of(topology)!.Copies, lost == Answer.No ? Is.EqualTo(1) : Is.LessThan(1));
+        Assert.That(ZoneTraffic.Of(topology)!.Copies, Is.EqualTo(1), "either way, the other copy is in another zone");
     }
 
     [Test]

@@ -42,6 +42,16 @@ public sealed class SpreadTests
         Assert.That(items.Select(item => ScenarioReader.ReadText(item.Read.Text, "kept.yaml").Scenario!.Topology.Nodes.Count), Is.EqualTo((int[])[6, 6, 6, 7, 7, 7, 6, 6, 6, 3, 3]), "what a run keeps");
     }
 
+    [Test]
+    public void Scenario_OnATeamsLayout_KeepsItsNames()
+    {
+        var layout = Layout("prod", "zones: { x: { zookeeper: 1, kafka: 1 }, y: { kafka: 1 } }\nnames: { x: { zookeeper: zk01, kafka: kafka01 }, y: { kafka: kafka02 } }");
+
+        var kept = ScenarioReader.ReadText(Spread.On(Accident(), [layout])[0].Read.Text, "kept.yaml").Required;
+
+        Assert.That(kept.Topology.Nodes.Select(node => node.Name), Is.EquivalentTo((string[])["zk01", "kafka01", "kafka02"]));
+    }
+
     [TestCase("scenarios: lose-the-controller\ntopologies: three-zones")]
     [TestCase("scenarios: lose-power-of-one-of-two-sites")]
     [TestCase("scenarios: [lose-power-of-one-of-two-sites, lose-power-of-two-zones-of-one-site]\ntopologies: three-zones")]
@@ -79,10 +89,10 @@ public sealed class SpreadTests
             await batch.RunAsync(CancellationToken.None);
 
             Assert.That(told.ToString(), Does.Match(@"^9 runs will take about \d minutes. The first answer comes after about \d"));
-            Assert.That(told.ToString(), Does.Match(@"Run 3\s+First answer.*\s+This doesn't tell.*\n.*\n6 more runs.*\nRun 4"));
+            Assert.That(told.ToString(), Does.Match(@"Run 3\s+First answer\s+So far: .*\s+6 more runs.*\nRun 4"));
             Assert.That(told.ToString().Split('\n'), Has.One.StartsWith("First answer"));
             var page = await File.ReadAllTextAsync(Path.Combine(runs, "spread.html"));
-            Assert.That(page, Does.Contain("six-servers-in-a-and-c").And.Not.Contain("seven-servers"));
+            Assert.That(page, Does.Contain("Zones a and c: Site east: not started").And.Contain("that layout was not run"));
         }
         finally
         {

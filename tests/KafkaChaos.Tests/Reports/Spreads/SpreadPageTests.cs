@@ -1,7 +1,9 @@
+using System.Text.RegularExpressions;
 using KafkaChaos.Checking;
 using KafkaChaos.Histories;
 using KafkaChaos.Model;
 using KafkaChaos.Planning;
+using KafkaChaos.Reports;
 using KafkaChaos.Scenarios;
 using KafkaChaos.Tests.Checking;
 using KafkaChaos.Tool;
@@ -12,17 +14,108 @@ namespace KafkaChaos.Tests.Reports;
 internal sealed class SpreadPageTests
 {
     private const string Tiebreaker = "seven-servers-with-a-tiebreaker";
+    private const string ThreeSites = "six-servers-in-three-sites";
 
-    private static readonly string[] Layouts = ["six-servers-in-a-and-b", "six-servers-in-a-and-c", "six-servers-in-a-c-and-d", "six-servers-in-a-and-c-with-a-witness"];
+    private static readonly string[] Layouts = ["six-servers-in-a-and-b", "six-servers-in-a-and-c", "six-servers-in-a-c-and-d"];
 
-    [TestCase("six-servers-in-a-and-b", "One site", "zones a and b")]
-    [TestCase("six-servers-in-a-and-c", "Two sites", "zones a and c")]
-    [TestCase("six-servers-in-a-c-and-d", "Two sites, three zones", "zones a, c and d")]
-    [TestCase("six-servers-in-a-and-c-with-a-witness", "Two sites and a tiebreaker", "zones a and c, and a vote in zone w")]
-    public void ALayoutIsToldInWords(string layout, string title, string where)
+    [Test]
+    public void Answer_OfTheBuiltInLayouts_RecommendsThreeSites_AndSaysWhatBrokeAndWhatItNeeds()
     {
-        var column = Column(layout, lost: 0);
-        Assert.That((SpreadWords.Title(column.Topology), SpreadWords.Where(column.Topology)), Is.EqualTo((title, where)));
+        string[] sentences =
+        [
+            "Use three sites: the smallest layout that lost nothing and kept writing.",
+            "Zones a and b lost records when site east lost power.",
+            "All copies are in that one site (zones a and b), and the newest records were on no disk yet.",
+            "Going from zones a and b to three sites takes 2 more sites and 1 more zone, but no more servers.",
+            "Traffic between zones grows by 96 GB a day.",
+            $"run move --topology {Layouts[0]} --move-to {ThreeSites}",
+            "writes of 1 MB/s",
+        ];
+
+        Assert.That(sentences.Where(sentence => !PageAndTerminal(BuiltInColumns()).All(shown => shown.Contains(sentence))), Is.Empty);
+        Assert.That(Rows(BuiltInColumns()), Is.EqualTo((string[])
+        [
+            "zones a and b|1,157|until the site is back|6|192 GB a day|nothing",
+            "zones a and c|0, but possible|until the site is back|6|192 GB a day|2 ms",
+            "zones a and c with a tiebreaker|0, but possible|13 s|7|259 GB a day|2 ms",
+            "three sites|0|13 s|6|288 GB a day|2 ms",
+        ]));
+    }
+
+    [Test]
+    public void Answer_OfTwoSafeLayouts_IsTheOneWithFewerServers()
+    {
+        var larger = Team("zones: { x: { zookeeper: 1, kafka: 2 }, y: { zookeeper: 1, kafka: 2 }, z: { zookeeper: 1, kafka: 2 } }", 0);
+
+        Assert.That(larger.Result, Is.EqualTo(SpreadResult.KeptWriting));
+        Assert.That(new SpreadChoice([Column(Layouts[0], lost: 1), larger with { IsBuiltIn = true }, Safe()]).Recommended!.Name, Is.EqualTo(ThreeSites));
+        Assert.That(Answer(Safe(), larger), Is.EqualTo("Keep topology prod: it lost nothing and kept writing."));
+        Assert.That(new SpreadChoice([Safe(), larger]).NextStep, Is.Null);
+        Assert.That(
+            Answer(Safe(), larger with { Sites = [.. larger.Sites.Select(site => site with { Runs = [] })] }),
+            Does.StartWith("Topology prod should lose nothing"),
+            "nobody should leave a layout that may be safe");
+    }
+
+    [TestCase(Tiebreaker, "Records can be lost", "0, but possible|13 s|")]
+    [TestCase("six-servers-in-a-c-and-d", "Records can be lost", "|13 s, but may last|")]
+    public void Layout_ThatWasOnlyLucky_IsNotRecommended(string layout, string outcome, string cells)
+    {
+        var lucky = Whole(Column(layout, lost: 0));
+
+        Assert.That(Answer(Column(Layouts[0], lost: 812), lucky), Does.StartWith("None of these layouts is recommended"));
+        Assert.That((SpreadWords.Outcome(lucky), lucky.Tone), Is.EqualTo((outcome, Verdict.Inconclusive)));
+        Assert.That(Rows(lucky).Single(), Does.Contain(cells));
+        Assert.That(PageAndTerminal(Column(Layouts[0], lost: 812), lucky), Has.All.Contains($" plan {Layouts[0]}"));
+    }
+
+    [Test]
+    public void Layout_ThatItsPlanCallsSafe_ButThatLostRecords_IsNotRecommended()
+    {
+        var refuted = WithWest(west => west with { Runs = [west.Runs[0] with { Lost = 3, Cause = "A disk lied." }] });
+
+        Assert.That(Answer(refuted), Does.StartWith("None of these layouts is recommended"));
+        Assert.That(PageAndTerminal(refuted), Has.All.Contains("A disk lied."));
+    }
+
+    [Test]
+    public void Layouts_AfterCtrlC_AreCalledNotRun_AndHaveNoRowOrPicture()
+    {
+        var columns = BuiltInColumns();
+        columns[2] = columns[2] with { Sites = [.. columns[2].Sites.Select(site => site with { Runs = [] })] };
+        columns[3] = columns[3] with { Sites = [.. columns[3].Sites.Select(site => site with { Runs = [] })] };
+
+        Assert.That(Answer(columns), Is.EqualTo("Three sites should lose nothing and keep writing, but that layout was not run."));
+        Assert.That(Rows(columns), Has.Count.EqualTo(2));
+        Assert.That(Regex.Count(PageAndTerminal(columns)[0], "<figure"), Is.EqualTo(2));
+        Assert.That(
+            PageAndTerminal(columns),
+            Has.All.Contains("Not run: zones a and c with a tiebreaker.").And.None.Contains("?").And.None.Contains("run move"));
+    }
+
+    [Test]
+    public void Layout_WithASiteThatWasNotRunOrHadTrouble_IsNotRecommended()
+    {
+        var (partly, troubled) = (WithWest(west => west with { Runs = [] }), WithWest(west => west with { Trouble = "Failed." }));
+
+        Assert.That(Answer(partly), Does.EndWith("but that layout was only partly run."));
+        Assert.That(Answer(troubled), Does.EndWith("but the runs did not prove it."));
+        Assert.That(Rows(partly, troubled), Has.All.Contains("|not ruled out|not proved|"));
+        Assert.That(PageAndTerminal(partly, troubled), Has.None.Contains("Recommended"));
+        Assert.That(PageAndTerminal(Safe(), partly with { Name = "other" }), Has.All.Contains("Not run: topology other without site west."));
+    }
+
+    [Test]
+    public void Layout_OfATeam_ComesFirst_WithItsOwnNames()
+    {
+        var own = Seoul() with { Name = "<b>shop", Argument = "my shop.yaml" };
+
+        var shown = PageAndTerminal([.. BuiltInColumns(), own]);
+
+        Assert.That(Rows([.. BuiltInColumns(), own])[0], Does.StartWith("topology <b>shop|117|"));
+        Assert.That(shown[0], Does.Not.Contain("<b>shop").And.Contain("Without power: zookeeper01.prod.example.com"));
+        Assert.That(shown, Has.All.Contains("one site (zones ap-northeast-2a and 2b)").And.None.Contains("kafka-ap-northeast"));
+        Assert.That(shown[1], Does.Contain("plan 'my shop.yaml'"), "a built-in layout is no target for its hosts");
     }
 
     [Test]
@@ -50,19 +143,14 @@ internal sealed class SpreadPageTests
     public void NoLossInAFewRunsIsNotSoldAsNone()
     {
         var column = Column(Layouts[2], lost: 0);
-        Assert.That(SpreadWords.Repeated(column with { Sites = [new("east", [.. Enumerable.Repeat(column.Runs[0], 3)])] }), Is.EqualTo(" in 3 runs. Up to 63% of such failures could still lose records"));
+        column = column with { Sites = [new("east", [.. Enumerable.Repeat(column.Runs[0], 3)])] };
+
+        Assert.That(PageAndTerminal(column), Has.All.Contains("up to 63% of such failures could still lose records"));
     }
 
     [Test]
-    public void ThePriceOfTheOtherSiteIsShown()
-    {
-        var column = Column(Layouts[1], lost: 0);
-        Assert.That(SpreadWords.Wait(column.Topology), Is.EqualTo("2 ms"));
-        Assert.That(SpreadWords.Wait(column.Topology with { Distances = [] }), Is.EqualTo("not known"));
-        Assert.That(SpreadWords.Wait(Column(Layouts[0], lost: 0).Topology), Is.EqualTo("nothing"));
-        Assert.That(SpreadWords.Wait(Column(Tiebreaker, lost: 0).Topology), Is.EqualTo("2 ms"), "no write waits for the voter");
-        Assert.That((SpreadWords.Traffic(column.Topology, 10_000_000), SpreadWords.Traffic(Column(Layouts[0], lost: 0).Topology, 10_000_000)), Is.EqualTo(("1,920 GB a day", "0 GB a day")));
-    }
+    public void Wait_BetweenSitesWithoutADistance_IsNotKnown() =>
+        Assert.That(SpreadWords.Wait(Column(Layouts[1], lost: 0).Topology with { Distances = [] }), Is.EqualTo("not known"));
 
     [TestCase(1, 0, false), TestCase(2, 1, false), TestCase(3, 0, true)]
     public void MeasuredWrites_AreShown_OnlyAsTheRangeOfSeveralConclusiveRuns(int conclusive, int inconclusive, bool areShown)
@@ -82,46 +170,27 @@ internal sealed class SpreadPageTests
     }
 
     [Test]
-    public void Headline_OfTheBuiltInLayouts_SaysWhatHappenedToEach()
-    {
-        string[] sentences =
-        [
-            "Zones a and b lost 1,157 records.",
-            "Zones a and c lost none, but stopped writing.",
-            "Zones a and c with a tiebreaker lost none, and kept writing after a stall of up to 13 s.",
-            "Three sites lost none, and kept writing after a stall of up to 13 s.",
-        ];
-
-        Assert.That(SpreadHeadline.Of(BuiltInColumns()), Is.EqualTo(sentences));
-        foreach (var sentence in sentences)
-        {
-            Assert.That(PageAndTerminal(BuiltInColumns()), Has.All.Contains(sentence));
-        }
-    }
-
-    [Test]
-    public void Headline_OfATeamsLayout_HasItsName()
-    {
-        var own = Whole(Column(Layouts[1], lost: 0, waits: true)) with { Name = "<b>shop", IsBuiltIn = false };
-
-        Assert.That(SpreadHeadline.Of([own]).Single(), Is.EqualTo("Topology <b>shop lost no records, but stopped writing."));
-        Assert.That(SpreadPage.Of([own], "runs", 1), Does.Not.Contain("<b>shop"));
-    }
-
-    [Test]
-    public void Headline_OfOneLayoutWithTwoReleases_TellsThemApart()
+    public void Rows_OfOneLayoutWithTwoReleases_TellThemApart()
     {
         var column = Column(Layouts[0], lost: 1);
 
         Assert.That(
-            SpreadHeadline.Of([column, column with { Name = "older" }]),
-            Is.EqualTo((string[])[$"Topology {Layouts[0]} lost 1 record.", "Topology older lost 1 record."]));
+            Rows(column, column with { Name = "older" }).Select(row => row.Split('|')[0]),
+            Is.EqualTo((string[])[$"topology {Layouts[0]}", "topology older"]));
     }
 
     [Test]
-    public void Headline_ASiteWasNotTried_DoesNotSayThatNoRecordIsLost() => Assert.That(
-        SpreadHeadline.Of([Column(Layouts[1], lost: 0, waits: true)]).Single(),
-        Is.EqualTo("Zones a and c stopped writing, and lost records are not ruled out."));
+    public void Row_ASiteWasNotTried_DoesNotSayThatNoRecordIsLost() =>
+        Assert.That(Rows(Column(Layouts[1], lost: 0, waits: true)).Single(), Does.Contain("|not ruled out|until the site is back|"));
+
+    [Test]
+    public void Row_OneSiteTakesRecordsAndAnotherStopsWriting_HasBoth()
+    {
+        var column = WithWest(west => west with { Runs = [west.Runs[0] with { Waits = true }] });
+        column = column with { Sites = [column.Sites[0] with { Runs = [column.Sites[0].Runs[0] with { Lost = 5 }] }, .. column.Sites.Skip(1)] };
+
+        Assert.That(Rows(column).Single(), Does.Contain("|5|until the site is back|"));
+    }
 
     [Test]
     public void Stop_InAnInconclusiveRun_IsNotProved()
@@ -133,7 +202,7 @@ internal sealed class SpreadPageTests
         });
 
         Assert.That(SpreadWords.Outcome(column), Is.EqualTo("Not proved"));
-        Assert.That(SpreadHeadline.Of([column]).Single(), Does.StartWith("This doesn't tell"));
+        Assert.That(Answer(column), Does.EndWith("the runs did not prove it."));
         Assert.That(PageAndTerminal(column), Has.None.Contains("until the site is back").And.None.Contains("add a broker"));
     }
 
@@ -165,7 +234,7 @@ internal sealed class SpreadPageTests
     {
         var shown = PageAndTerminal(Column(Layouts[0], lost: 812));
 
-        Assert.That(shown[0], Does.Contain("Kafka had confirmed 820 before the failure, of 1,500 in this run."));
+        Assert.That(shown[0], Does.Contain("820 of 1,500"));
         Assert.That(shown[1], Does.Match("east +812 +820 of 1,500"));
     }
 
@@ -192,9 +261,9 @@ internal sealed class SpreadPageTests
     [Test, SecondTier]
     public async Task ThePageIsSoundForEveryone()
     {
-        IReadOnlyList<SpreadColumn> columns = [Column(Layouts[0], lost: 812), Column(Layouts[1], lost: 0, waits: true), WithWest(west => west), WithWest(west => west with { Trouble = "Inconclusive. <b>A busy machine.</b>" })];
-        var html = SpreadPage.Of(columns, "runs", 1_000_000);
-        Assert.That(html, Does.Contain("<h1><span>Zones a and b lost 812 records.</span>"));
+        var troubled = Whole(Column(Tiebreaker, lost: 0));
+        troubled = troubled with { Sites = [.. troubled.Sites.SkipLast(1), troubled.Sites[^1] with { Trouble = "<b>A busy machine.</b>" }] };
+        var html = PageOf(Column(Layouts[0], lost: 812, waits: true), troubled, Safe(), Seoul());
         Assert.That(html, Does.Contain("&lt;b&gt;A busy").And.Not.Contain("{{"));
         foreach (var (width, isDark) in new[] { (1440, false), (390, true) })
         {
@@ -213,28 +282,7 @@ internal sealed class SpreadPageTests
         var column = WithWest(west => west with { Runs = [west.Runs[0] with { Waits = true }] });
 
         Assert.That((column.Worst.Name, SpreadWords.Outcome(column)), Is.EqualTo(("west", "Writing stops")));
-        Assert.That(SpreadWords.OtherSites(column), Is.EqualTo("Site east: 0 lost, stopped for 13 s."));
-        Assert.That(SpreadPage.Of([column], "runs", 1), Does.Not.Match("class=\"[^\"]*passed"));
-    }
-
-    [Test]
-    public void Headline_NoLayoutHasAResult_ClaimsNothing()
-    {
-        var notRun = Column(Layouts[0], lost: 0) with { Sites = [new("east", []) { Trouble = "Site east: not run." }] };
-
-        Assert.That(
-            SpreadHeadline.Of([notRun, notRun]).Single(),
-            Is.EqualTo("This doesn't tell which topologies keep writing when a site fails."));
-    }
-
-    [Test]
-    public void Headline_OneLayoutLacksAResult_NamesItApart()
-    {
-        IReadOnlyList<SpreadColumn> columns = [Column(Layouts[0], lost: 812), WithWest(west => west with { Runs = [] })];
-
-        Assert.That(
-            SpreadHeadline.Of(columns),
-            Is.EqualTo((string[])["Zones a and b lost 812 records.", "There is no answer for zones a, c and d."]));
+        Assert.That(PageOf(column), Does.Not.Match("class=\"[^\"]*(passed|good)"));
     }
 
     // A run that is cut off undoes its faults early, and doesn't read the records back.
@@ -256,24 +304,7 @@ internal sealed class SpreadPageTests
         Assert.That(WithWest(west => west).Tone, Is.EqualTo(Verdict.Passed));
         Assert.That(WithWest(west => west with { Runs = [] }).Tone, Is.EqualTo(Verdict.Inconclusive));
         Assert.That(WithWest(west => west with { Trouble = "Failed." }).Tone, Is.EqualTo(Verdict.Inconclusive));
-        Assert.That(Column(Layouts[2], lost: 0).Tone, Is.EqualTo(Verdict.Inconclusive), "west did not run");
-    }
-
-    [TestCase("six-servers-in-a-and-c", "Some can be lost if copies are out of sync.")]
-    [TestCase("six-servers-in-three-sites", "")]
-    public void NoLostRecord_WhereThePlanAllowsSome_ComesWithAWarning(string layout, string expected) =>
-        Assert.That(SpreadWords.Risk(Column(layout, lost: 0)), Is.EqualTo(expected));
-
-    [Test]
-    public void Page_WhereOneLayoutStoppedAndAnotherDidNot_EndsWithTheMoveBetweenThem()
-    {
-        IReadOnlyList<SpreadColumn> columns = [Column(Layouts[0], lost: 812), WithWest(west => west)];
-
-        var html = SpreadPage.Of(columns, "runs", 1_000_000);
-
-        Assert.That(html, Does.Contain($"run move --topology {Layouts[0]} --move-to {Layouts[2]}"));
-        Assert.That(SpreadMove.Command([columns[1]]), Is.Null);
-        Assert.That(SpreadMove.Command([columns[0]]), Does.EndWith("--move-to wanted.yaml"));
+        Assert.That(Column(ThreeSites, lost: 0).Tone, Is.EqualTo(Verdict.Inconclusive), "west did not run");
     }
 
     private static SpreadColumn[] BuiltInColumns() =>
@@ -281,14 +312,56 @@ internal sealed class SpreadPageTests
         Column(Layouts[0], lost: 1157, waits: true),
         Whole(Column(Layouts[1], lost: 0, waits: true)),
         Whole(Column(Tiebreaker, lost: 0)),
-        Whole(Column("six-servers-in-three-sites", lost: 0)),
+        Safe(),
+    ];
+
+    private static SpreadDocument DocumentOf(SpreadColumn[] columns) => new(columns, "runs/spread.html", 1_000_000);
+
+    private static string PageOf(params SpreadColumn[] columns) => DocumentOf(columns).Page();
+
+    private static string Answer(params SpreadColumn[] columns) => DocumentOf(columns).Whole().Quote().First();
+
+    private static List<string> Rows(params SpreadColumn[] columns) =>
+    [
+        .. DocumentOf(columns).Whole().Blocks.OfType<Block.Table>().Single().Rows
+            .Select(row => string.Join('|', row.Select(cell => cell.Text))),
     ];
 
     private static string[] PageAndTerminal(params SpreadColumn[] columns)
     {
-        var (console, text) = Sample.Plain(120);
-        SpreadConsole.Write(console, columns, "spread.html", 1_000_000);
-        return [SpreadPage.Of(columns, "runs", 1_000_000), Sample.Seen(text)];
+        var (console, text) = Sample.Plain(300);
+        TerminalRenderer.Write(console, DocumentOf(columns).Whole(), isVerbose: true);
+        return [PageOf(columns), Sample.Seen(text)];
+    }
+
+    private static SpreadColumn Safe() => Whole(Column(ThreeSites, lost: 0));
+
+    private static SpreadColumn Seoul() => Team(
+        """
+        sites: { seoul-main-building: [ap-northeast-2a, ap-northeast-2b], ap-northeast-2c: [ap-northeast-2c] }
+        zones:
+          ap-northeast-2a: { zookeeper: 2, kafka: 2 }
+          ap-northeast-2b: { zookeeper: 2, kafka: 1 }
+          ap-northeast-2c: { zookeeper: 1 }
+        names:
+          ap-northeast-2a:
+            zookeeper: [zookeeper01.prod.example.com, zookeeper04.prod.example.com]
+            kafka: [kafka01.prod.example.com, kafka03.prod.example.com]
+          ap-northeast-2b: { zookeeper: [zookeeper02.prod.example.com, zookeeper05.prod.example.com], kafka: kafka02.prod.example.com }
+          ap-northeast-2c: { zookeeper: zookeeper03.prod.example.com }
+        """,
+        lost: 117);
+
+    private static SpreadColumn Team(string places, long lost)
+    {
+        const string Rest = """
+            zookeeper: { version: 3.9.4 }
+            kafka: { version: 3.9.2, metadata: zookeeper }
+            topics: { payments: { partitions: 6, replication: 3, min.insync.replicas: 2 } }
+            """;
+        var read = ScenarioReader.ReadOwnTopology($"{places}\n{Rest}\n", "prod.yaml");
+        Assert.That(read.Topology, Is.Not.Null, string.Join('\n', read.Problems));
+        return Whole(Column("prod", read.Topology, lost, waits: lost > 0)) with { IsBuiltIn = false };
     }
 
     // Each other site did the same as the first.
@@ -300,8 +373,8 @@ internal sealed class SpreadPageTests
 
     private static SpreadColumn WithWest(Func<SpreadSite, SpreadSite> change)
     {
-        var column = Column(Layouts[2], lost: 0);
-        return column with { Sites = [column.Worst, change(column.Worst with { Name = "west" })] };
+        var column = Safe();
+        return column with { Sites = [.. column.Sites.Select(site => site.Name == "west" ? change(site) : site)] };
     }
 
     private static RecordedRun Cut(string name) => new(PageStories.All[name]().Scenario, PageStories.All[name]().History, new Dictionary<string, string>());
@@ -309,8 +382,16 @@ internal sealed class SpreadPageTests
     private static SpreadColumn Column(string layout, long lost, bool waits = false)
     {
         var path = Path.Combine(Repository.Root, "scenarios", "topologies", $"{layout}.yaml");
-        var topology = ScenarioReader.ReadTopology(path).Topology!;
-        var down = topology.Nodes.Where(node => topology.DomainOf(node) == "east").Select(node => node.Name).ToList();
-        return new SpreadColumn(layout, topology, Plans.Of(layout, topology, Acks.All, new PlanScope(Pairs: false, Transient: false)), [new SpreadSite("east", [new SpreadRun(down, 1500, lost, TimeSpan.FromSeconds(13), waits, !waits) { Write = TimeSpan.FromMilliseconds(8.4), AtRisk = 820 }])]) { IsBuiltIn = true };
+        return Column(layout, ScenarioReader.ReadTopology(path).Topology!, lost, waits);
+    }
+
+    // Its first site lost power.
+    private static SpreadColumn Column(string name, Topology topology, long lost, bool waits)
+    {
+        var site = topology.Zones[0].Domain;
+        var down = topology.Nodes.Where(node => topology.DomainOf(node) == site).Select(node => node.Name).ToList();
+        var run = new SpreadRun(down, 1500, lost, TimeSpan.FromSeconds(13), waits, !waits) { Write = TimeSpan.FromMilliseconds(8.4), AtRisk = 820 };
+        var plan = Plans.Of(name, topology, Acks.All, new PlanScope(Pairs: false, Transient: false));
+        return new SpreadColumn(name, topology, plan, [new SpreadSite(site, [run])]) { IsBuiltIn = true };
     }
 }

@@ -1,9 +1,9 @@
 namespace KafkaChaos.Tool;
 
-/// <summary>What goes from one site to another while a cluster does its work, as a share of what producers write.</summary>
-/// <param name="Copies">To followers that are not in their leader's site.</param>
-/// <param name="Clients">Between leaders and producers in another site, and the same for consumers. Both are assumed to be where the brokers are, and each record to be read once.</param>
-internal sealed record SiteTraffic(double Copies, double Clients)
+/// <summary>What goes from one zone to another, which clouds bill, as a share of what producers write.</summary>
+/// <param name="Copies">To followers that are not in their leader's zone.</param>
+/// <param name="Clients">Between leaders and producers in another zone, and the same for consumers. Both are assumed to be where the brokers are, and each record to be read once.</param>
+internal sealed record ZoneTraffic(double Copies, double Clients)
 {
     // Kafka begins anew with another distance between replicas: so many of these are looked at.
     private const int MostShifts = 12;
@@ -13,12 +13,14 @@ internal sealed record SiteTraffic(double Copies, double Clients)
     /// <summary>The longest round trip between a leader and its followers; null if the layout doesn't state one of them.</summary>
     public TimeSpan? RoundTrip { get; private init; }
 
+    public double Total => Copies + Clients;
+
     /// <summary>A share in gigabytes a day.</summary>
     public static double PerDay(double share, long bytesPerSecond) => share * bytesPerSecond * SecondsOfADay / 1e9;
 
     /// <param name="topology">Every partition is assumed to get as much as any other, and every broker to lead as many.</param>
     /// <returns>Null where there is no topic.</returns>
-    public static SiteTraffic? Of(Topology topology)
+    public static ZoneTraffic? Of(Topology topology)
     {
         var brokers = ByTurns(topology);
         var partitions = topology.Topics.Sum(topic => (double)topic.Partitions);
@@ -27,11 +29,11 @@ internal sealed record SiteTraffic(double Copies, double Clients)
             return null;
         }
 
-        var together = brokers.GroupBy(topology.DomainOf).Sum(site => Math.Pow((double)site.Count() / brokers.Count, 2));
+        var together = brokers.GroupBy(broker => broker.Zone).Sum(zone => Math.Pow((double)zone.Count() / brokers.Count, 2));
         var copies = topology.Topics.Sum(topic => topic.Partitions / partitions * Rows(topic, topology, brokers).Average(Elsewhere));
-        return new SiteTraffic(copies, 2 * (1 - together)) { RoundTrip = LongestRoundTrip(topology, brokers) };
+        return new ZoneTraffic(copies, 2 * (1 - together)) { RoundTrip = LongestRoundTrip(topology, brokers) };
 
-        double Elsewhere(IReadOnlyList<Node> row) => row.Count(follower => topology.DomainOf(follower) != topology.DomainOf(row[0]));
+        double Elsewhere(IReadOnlyList<Node> row) => row.Count(follower => follower.Zone != row[0].Zone);
     }
 
     private static TimeSpan? LongestRoundTrip(Topology topology, IReadOnlyList<Node> brokers)
