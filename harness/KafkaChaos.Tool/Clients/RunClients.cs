@@ -51,10 +51,12 @@ internal sealed class RunClients : RunSubcommand
             return;
         }
 
-        WholeFile.Write(page, ClientsPage.Of(table, run.Options.Runs));
+        var document = ClientsDocument.Of(table, page);
+        WholeFile.Write(page, HtmlRenderer.Page(document));
         if (run.IsForPeople)
         {
-            ClientsConsole.Write(StandardOutput.Console(), table, page);
+            Console.Out.WriteLine();
+            TerminalRenderer.Write(StandardOutput.Console(), document, Details.AreWanted(run.Parsed));
         }
     }
 }

@@ -15,9 +15,12 @@ internal static class ComparisonReport
 
     public static IReadOnlyDictionary<string, Action<IAnsiConsole, Comparison>> Formats { get; } = new Dictionary<string, Action<IAnsiConsole, Comparison>>
     {
-        [Table] = ComparisonConsole.Write,
-        ["markdown"] = (console, comparison) => console.Profile.Out.Writer.Write(ComparisonMarkdown.Of(comparison)),
-        ["html"] = (console, comparison) => console.Profile.Out.Writer.Write(ComparisonPage.Of(comparison)),
+        [Table] = (console, comparison) => TerminalRenderer.Write(console, ComparisonDocument.Of(comparison)),
+        ["markdown"] = (console, comparison) => console.Profile.Out.Writer.Write(MarkdownRenderer.Of(ComparisonDocument.Of(comparison))),
+        ["html"] = (console, comparison) => console.Profile.Out.Writer.Write(Page(comparison)),
         ["json"] = (console, comparison) => console.Profile.Out.Writer.Write(JsonSerializer.Serialize(comparison, Options) + "\n"),
     };
+
+    private static string Page(Comparison comparison) =>
+        HtmlRenderer.Page(ComparisonDocument.Of(comparison), PageTemplate.Read("compare.css", typeof(ComparisonReport)));
 }

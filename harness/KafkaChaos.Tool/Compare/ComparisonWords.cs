@@ -94,13 +94,6 @@ internal static class ComparisonWords
         return change == 0 ? "0" : $"{(change > 0 ? "+" : "-")}{Amount(row, Math.Abs(change))}{share}";
     }
 
-    public static string Word(Trend trend) => trend switch
-    {
-        Trend.Worse => "worse",
-        Trend.Better => "better",
-        _ => "",
-    };
-
     private static string Amount(ComparedRow row, double? value) => value switch
     {
         null => Missing,

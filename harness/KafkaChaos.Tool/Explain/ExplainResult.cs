@@ -98,9 +98,8 @@ internal sealed record FixedScenario(FixEffect Fix, string Path, IReadOnlyList<s
 
 /// <summary>All that <c>explain</c> has found out so far.</summary>
 /// <param name="Scenario">The name of the run's scenario.</param>
-/// <param name="Question">The scenario's.</param>
 /// <param name="Runs">The first run, and then all others in their order.</param>
-internal sealed record ExplainResult(string Scenario, string Question, IReadOnlyList<ControlRun> Runs)
+internal sealed record ExplainResult(string Scenario, IReadOnlyList<ControlRun> Runs)
 {
     /// <summary>The symptoms that came again; null as long as no repetition has counted.</summary>
     public IReadOnlyList<Symptom>? Repeated { get; init; }

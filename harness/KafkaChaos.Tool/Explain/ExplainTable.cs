@@ -2,12 +2,6 @@ using KafkaChaos.Checking;
 
 namespace KafkaChaos.Tool.Explain;
 
-/// <summary>A value of the table.</summary>
-/// <param name="Text">As it is shown.</param>
-/// <param name="IsDamage">Whether it stands out.</param>
-/// <param name="Share">Of the largest value in its column, from 0 to 1.</param>
-internal sealed record ExplainCell(string Text, bool IsDamage = false, double Share = 0);
-
 /// <summary>The runs of <c>explain</c> side by side. It has a column for the loss, for writing, and for other damage.</summary>
 internal sealed class ExplainTable
 {
@@ -34,33 +28,28 @@ internal sealed class ExplainTable
         _ => "failed checks",
     });
 
-    /// <summary>What follows the values of a row; empty for a run that counts.</summary>
-    public static string Remark(ControlRun run) => (run.Damage, run.Doubt) switch
-    {
-        (null, _) => "didn't run",
-        (_, not null) => "proves nothing",
-        _ => "",
-    };
-
-    public IEnumerable<ExplainCell> Cells(ControlRun run) =>
+    public IEnumerable<Phrase> Cells(ControlRun run) =>
         _columns.Select(kind => run.Damage is { } damage ? Cell(kind, damage) : new(""));
 
-    private ExplainCell Cell(SymptomKind kind, RunDamage damage)
+    private Phrase Cell(SymptomKind kind, RunDamage damage)
     {
         if (kind == SymptomKind.Check)
         {
-            return damage.FailedChecks is [_, ..] failed ? new(string.Join(", ", failed), IsDamage: true) : new("none");
+            return damage.FailedChecks is [_, ..] failed ? new(string.Join(", ", failed), Emphasis.Bad) : new("none");
         }
 
         if (kind == SymptomKind.Loss)
         {
             var most = Math.Max(1, _all.Max(other => other.Lost) ?? 0);
-            return damage.Lost is { } lost ? new(Plurals.Count(lost), lost > 0, (double)lost / most) : new("unknown");
+            return damage.Lost is { } lost ? Figure(Plurals.Count(lost), lost > 0, (double)lost / most) : new("unknown");
         }
 
         var longest = _all.Max(other => other.Stalls.GetValueOrDefault(kind)?.Length.Ticks ?? 0);
         return damage.Stalls.GetValueOrDefault(kind) is { } stall
-            ? new(Durations.Seconds(stall.Length), stall.IsDamage, (double)stall.Length.Ticks / Math.Max(1, longest))
+            ? Figure(Durations.Seconds(stall.Length), stall.IsDamage, (double)stall.Length.Ticks / Math.Max(1, longest))
             : new("not measured");
     }
+
+    private static Phrase Figure(string text, bool isDamage, double share) =>
+        new(text, isDamage ? Emphasis.Bad : Emphasis.Plain) { Picture = Html.Bar(share) };
 }

@@ -63,13 +63,15 @@ internal static class ExplainVerb
 
     private static void Print(ExplainResult result, string format, string folder)
     {
+        var document = ExplainReport.Of(result, folder);
         if (format == FormatOption.Table)
         {
-            ExplainReport.Write(StandardOutput.Console(), result, folder);
+            Console.Out.WriteLine();
+            TerminalRenderer.Write(StandardOutput.Console(), document.File("Report", Path.Combine(folder, ExplainReport.PageFile)));
         }
         else
         {
-            Console.Out.Write(format == FormatOption.Json ? ExplainJson.Of(result) : ExplainReport.AsMarkdown(result));
+            Console.Out.Write(format == FormatOption.Json ? ExplainJson.Of(result) : MarkdownRenderer.Of(document));
         }
     }
 

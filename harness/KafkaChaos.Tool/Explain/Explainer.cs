@@ -39,7 +39,7 @@ internal sealed class Explainer
         Runs = Math.Min(mostRuns, all);
         _runner = new(first, _controls.Aim, mostRuns, run);
         var row = new ControlRun(ControlKind.First, "the first run", first.Damage) { Folder = first.Folder };
-        _result = new(first.Scenario.Name, first.Scenario.Question, [row])
+        _result = new(first.Scenario.Name, [row])
         {
             Faults = [.. _omissions.Select(omission => omission.Fault).OrderBy(fault => fault.Step)],
             UntriedAdvice = _advised is null ? first.Advice?.Advice : null,

@@ -8,8 +8,6 @@ namespace KafkaChaos.Tool.Explore;
 internal sealed record ExplorationSummary(
     string Headline, IReadOnlyList<ExploredFind> Finds, IReadOnlyList<string> Moments, IReadOnlyList<ExploredFault> Rows)
 {
-    public const string GapsTitle = "Gaps of KafkaChaos, which say nothing against the cluster";
-
     /// <summary>How much of the stalled time had a cause, in a sentence; null if nothing stalled.</summary>
     public string? Explained { get; init; }
 

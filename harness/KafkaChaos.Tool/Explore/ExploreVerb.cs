@@ -42,6 +42,7 @@ internal static class ExploreVerb
             "Run random scenarios to find failures that nobody predicted.",
             "explore three-zones --for 30m",
             "explore my-cluster.yaml --for 8h --within site") { file, time, within, to, seed, failFast, runs };
+        verb.Add(Details.Option("Also show what was tried, and the smallest scenario of each finding."));
         var answers = new AnswerOptions();
         answers.AddTo(verb);
         verb.SetAction(async (parsed, token) =>
@@ -83,8 +84,9 @@ internal static class ExploreVerb
             await exploration.ExecuteAsync(() => Stopwatch.GetElapsedTime(began) >= parsed.GetValue(time) || (parsed.GetValue(failFast) && Finds() > known), token);
 
             var summary = ExplorationTable.Of(log.Seeds, folder, topology, exploration.Stopped);
-            WholeFile.Write(page, ExplorationPage.Of(summary, folder));
-            ExplorationConsole.Write(StandardOutput.Console(), summary, page);
+            var document = ExplorationDocument.Of(summary, folder).File("Report", page);
+            WholeFile.Write(page, HtmlRenderer.Page(document));
+            TerminalRenderer.Write(StandardOutput.Console(), document, Details.AreWanted(parsed));
             return token.IsCancellationRequested ? ExitCode.Cancelled : exploration.Stopped is not null ? ExitCode.Environment : summary.Finds.Count > 0 ? ExitCode.Failed : log.Seeds.Any(one => one.Code == ExitCode.Passed) ? ExitCode.Passed : ExitCode.Inconclusive;
 
             int Finds() => log.Seeds.Count(one => one.Find is not null);

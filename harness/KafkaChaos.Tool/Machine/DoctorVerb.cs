@@ -1,6 +1,5 @@
 using System.CommandLine;
 using KafkaChaos.Clusters;
-using Spectre.Console;
 
 namespace KafkaChaos.Tool;
 
@@ -32,33 +31,11 @@ internal static class DoctorVerb
                 facts = [.. facts, speed];
             }
 
-            Show(StandardOutput.Console(), facts, whose.Name, Details.AreWanted(parsed));
-            foreach (var advice in HardwareAdvice.Of(whose.Topology))
-            {
-                StandardOutput.Line(StandardOutput.Console(), $"Advice for your servers: {SafeText.Line(advice)}");
-            }
-
+            var advice = HardwareAdvice.Of(whose.Topology).Select(sentence => $"Advice for your servers: {sentence}");
+            var document = DoctorDocument.Of(facts, whose.Name).Paragraph(advice);
+            TerminalRenderer.Write(StandardOutput.Console(), document, Details.AreWanted(parsed));
             return MachineReport.CanRun(facts) ? ExitCode.Passed : ExitCode.Environment;
         });
         return verb;
-    }
-
-    /// <summary>Shows what needs an action, and counts the rest.</summary>
-    public static void Show(IAnsiConsole console, IReadOnlyList<MachineFact> facts, string scenario, bool isVerbose)
-    {
-        var shown = facts.Where(fact => isVerbose || fact.State != FactState.Good).ToList();
-        if (shown.Count < facts.Count)
-        {
-            var good = $"{facts.Count - shown.Count} of {facts.Count} checks found nothing to do. --verbose shows them.";
-            StandardOutput.Line(console, good);
-        }
-
-        if (shown.Count == 0)
-        {
-            StandardOutput.Line(console, $"This machine can run {SafeText.Line(scenario)}.");
-            return;
-        }
-
-        DoctorConsole.Write(console, shown, scenario);
     }
 }

@@ -88,7 +88,7 @@ public sealed class ClientComparisonTests
 
         Assert.That(table.Libraries.Single().Lines, Is.EqualTo(lines));
         Assert.That(table.Libraries.Single().Rows.Select(row => row.Pause), Is.EqualTo((string[])["16 s", "7 s"]));
-        Assert.That(ClientsPage.Of(table, "."), Does.Contain("new leaders after 6.8 s").And.Contain(lines ?? "Nothing is recommended"));
+        Assert.That(KafkaChaos.Reports.HtmlRenderer.Page(ClientsDocument.Of(table, "runs/clients.html")), Does.Contain("new leaders after 6.8 s").And.Contain(lines ?? "Nothing is recommended"));
     }
 
     [TestCase(null, "This doesn't tell how long the clients stall, because the run is inconclusive.")]

@@ -16,7 +16,7 @@ public sealed class ComparisonReportTests
         var comparison = Upgrade([5, 5.4], [12, 12.2]);
         foreach (var format in new[] { "table", "markdown", "html" })
         {
-            Assert.That(Write(comparison, format), Does.Contain("1 figure got worse").IgnoreCase.And.Contain("Kafka 4.3.1").And.Contain("12.1 s (12 s to 12.2 s)").And.Contain("+6.9 s, +133%"), format);
+            Assert.That(Write(comparison, format).Replace("\\", "", StringComparison.Ordinal), Does.Contain("1 figure got worse").IgnoreCase.And.Contain("Kafka 4.3.1").And.Contain("12.1 s (12 s to 12.2 s)").And.Contain("+6.9 s, +133%"), format);
         }
     }
 

@@ -61,11 +61,11 @@ internal sealed class ExplainerTests
         var result = await ExplainAsync(Move(), TwoReplicasStop);
         using var table = new StringWriter();
 
-        ExplainReport.Write(StandardOutput.Plain(table), result, Files);
+        TerminalRenderer.Write(StandardOutput.Plain(table), ExplainReport.Of(result, Files));
 
         Assert.That(table.ToString(),
             Does.Match(@"without step 2 \(kill\) +0 +0.2 s").And.Contain("fixed.yaml").And.Match(@"\+.*kafka-c-1"));
-        Assert.That(Read("explain.md"), Does.Contain("| as it was | 0 | **25 s** |").And.Contain("```diff"));
+        Assert.That(Read("explain.md"), Does.Contain("| as it was | 0 | **25 s** |").And.Contain("```\n-"));
         Assert.That(Read("explain.html"), Does.Contain("<h1>The kill (step 2) alone causes the damage.</h1>"));
         using var json = JsonDocument.Parse(Read("explain.json"));
         var (faults, runs) = (json.RootElement.GetProperty("faults"), json.RootElement.GetProperty("runs"));
@@ -205,7 +205,7 @@ internal sealed class ExplainerTests
 
         Assert.That((result.IsCancelled, result.Runs.Count), Is.EqualTo((true, 3)), "the first run, and the two that ended");
         Assert.That(Read("explain.md"),
-            Does.Contain("Without the reassignment (step 1), there is still the damage. Nothing is proved"));
+            Does.Contain("# Without the reassignment (step 1), there is still the damage.\n\nNothing is proved"));
 
         Judgement CancelTheThird(Scenario scenario)
         {
