@@ -33,7 +33,7 @@ public sealed class ExplainTests : ClusterTest
         var (code, output) = await ToolProcess.RunAsync(["explain", "--runs", Runs]);
 
         Assert.That(code, Is.EqualTo(ExitCode.Passed), output);
-        Assert.That(output, Does.Contain("The kill (step 2) alone causes the damage. With replication 3, the damage is gone."));
+        Assert.That(output, Does.Contain("The kill (step 2) alone causes the damage.\nWith replication 3, the damage is gone."));
         var fixedFile = Directory.GetFiles(Runs, "fixed.yaml", SearchOption.AllDirectories).Single();
         var (validated, problems) = await ToolProcess.RunAsync(["validate", fixedFile]);
         Assert.That(validated, Is.EqualTo(ExitCode.Passed), problems);

@@ -79,6 +79,7 @@ public sealed class ExploreTests : ClusterTest
         var folder = Path.Combine(Runs, "explore-planted");
         var find = ExplorationLog.Open(folder).Seeds.Select(seed => seed.Find).FirstOrDefault(find => find?.Kind == kind);
         Assert.That(find, Is.Not.Null, output);
-        return (ScenarioReader.Read(Path.Combine(folder, find!.File)).Required, output);
+        var unwrapped = string.Join(' ', output.Split('\n', StringSplitOptions.TrimEntries));
+        return (ScenarioReader.Read(Path.Combine(folder, find!.File)).Required, unwrapped);
     }
 }

@@ -30,10 +30,10 @@ internal static class ClientsDocument
 
     private static ListItem Advice(LibraryRows library)
     {
-        var consumer = library.Delivery is null ? $" {library.Consumer}" : "";
-        return library.Lines is { } lines
-            ? new($"{library.Software}:{consumer} Set this:", Body: new Document().Code(lines.TrimEnd().Split('\n')))
-            : new($"{library.Software}: {library.NoAdvice}{consumer}");
+        var body = new Document()
+            .Code(library.Lines?.Split('\n') ?? [])
+            .Paragraph(library.Delivery is null ? library.Consumer : null);
+        return new($"{library.Software}: {(library.Lines is null ? library.NoAdvice : "Set this:")}", Body: body);
     }
 
     private static Phrase[] Row(LibraryRows library, ClientRow row, TimeSpan longest)

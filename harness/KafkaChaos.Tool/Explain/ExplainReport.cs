@@ -24,7 +24,7 @@ internal static class ExplainReport
         return new Document()
             .Heading(answer[0])
             .Paragraph(string.Join(' ', answer.Skip(1)))
-            .Table([result.Scenario, .. table.Titles], result.Runs.Select(run => Row(table, run, folder)))
+            .Table([$"runs of {result.Scenario}", .. table.Titles], result.Runs.Select(run => Row(table, run, folder)))
             .Append(result.Fixed is { } scenario ? Fix(scenario, folder) : null)
             .Paragraph(ExplainText.Notes(result));
     }

@@ -30,7 +30,7 @@ internal static class ExplorationDocument
         var link = find.Report is { } report ? Path.GetRelativePath(folder, report) : null;
         var body = new Document()
             .Paragraph(new Phrase($"{find.Often}: {find.File}", Link: link))
-            .Details("each smallest scenario", new Document().Code(find.Scenario.TrimEnd().Split('\n')));
+            .Details("the smallest scenario", new Document().Code(find.Scenario.TrimEnd().Split('\n')));
         return new(new(find.Told, Emphasis.Strong), Body: body);
     }
 }

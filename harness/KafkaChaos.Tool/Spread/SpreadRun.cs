@@ -59,7 +59,7 @@ internal sealed record SpreadRun(IReadOnlyList<string> Down, long Acknowledged, 
             keepsQuorum)
         {
             Write = Writes(trial.History, loss.At).PerMille(500),
-            Cause = judgement.Summary.Why,
+            Cause = judgement.Summary?.Why,
             AtRisk = impact.AcknowledgedBeforePowerFailure,
             IsInconclusive = judgement.Verdict == Verdict.Inconclusive || wasUndoneEarly,
         };

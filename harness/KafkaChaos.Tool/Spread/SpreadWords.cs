@@ -102,7 +102,7 @@ internal static class SpreadWords
     public static IEnumerable<string?> Notes(SpreadColumn column, long throughput) =>
     [
         $"It ran {Names.And(column.Topology.Releases.Select(release => $"{release.Kind} {release.Version}"))}.",
-        $"With site {column.Worst.Name}, {Names.Some(column.Down)} lost power. {Votes(column)}".TrimEnd(),
+        $"Site {column.Worst.Name} took {Names.Some(column.Down)} with it. {Votes(column)}".TrimEnd(),
         Never(column) is { } rest ? $"If that site never comes back, {rest}" : null,
         column is { Worst.Lost: 0, Runs.Count: > 1 and var runs }
             ? string.Create(CultureInfo.InvariantCulture, $"After {runs} runs without a loss, up to {100 * (1 - Math.Pow(Doubt, 1.0 / runs)):0}% of such failures could still lose records.")

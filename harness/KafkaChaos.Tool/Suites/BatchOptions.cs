@@ -181,8 +181,8 @@ internal sealed class BatchOptions
         var (given, own) = (isLaidOut ? [] : Layouts(parsed), file?.Layouts ?? []);
         var isSpread = file is { IsSpread: true };
 
-        // A comparison keeps its layouts, and shows the user's own beside them.
-        var layouts = isSpread ? [.. own, .. given] : given.Count > 0 ? given : own;
+        // A comparison keeps its layouts, and shows the user's own beside them. Those run first, for the first answer.
+        var layouts = isSpread ? [.. given, .. own] : given.Count > 0 ? given : own;
         var only = BatchVariants.OwnNames(Split(parsed.GetValue(_only)), items, layouts);
         var skip = BatchVariants.OwnNames(Split(parsed.GetValue(_skip)), items, layouts);
         var chosen = BatchInput.Choose(items, only, skip).ToLookup(item => item.IsRotating);

@@ -1,4 +1,5 @@
 using KafkaChaos.Model;
+using KafkaChaos.Reports;
 using KafkaChaos.Runs;
 using KafkaChaos.Scenarios;
 using KafkaChaos.Tool;
@@ -279,6 +280,10 @@ public sealed class ExplorationTests
         Assert.That(summary.Headline, Is.EqualTo("1 random scenario found 2 surprises."));
         Assert.That(summary.Finds.Select(find => (find.Told, find.Often)), Is.EquivalentTo(new[] { ("Records were lost.", "1 of 3 runs"), ("KafkaChaos ended with exit code 70.", "3 of 3 runs") }));
         Assert.That(Directory.GetFiles(_folder, "seed-*.yaml"), Is.EquivalentTo(summary.Finds.Select(find => find.File)));
+
+        var document = ExplorationDocument.Of(summary, _folder);
+        Assert.That(document.Quote(), Has.One.Contains("1 of 3 runs: ").And.None.Contains("steps:"));
+        Assert.That(HtmlRenderer.Page(document), Does.Contain("Records were lost.").And.Contain("steps:").And.Contain(" targets<"));
     }
 
     [Test]
@@ -359,6 +364,7 @@ public sealed class ExplorationTests
 
         var summary = ExplorationTable.Of(ExplorationLog.Open(_folder).Seeds, _folder, _layout.Read(), null);
         Assert.That(summary.Gaps.Single().Told, Does.Contain("10 s are unexplained."));
+        Assert.That(ExplorationDocument.Of(summary, _folder).Quote(), Has.One.StartsWith("Gaps of").And.One.EndsWith(run));
         Assert.That(run, Does.Exist);
         Assert.That(Directory.GetFiles(_folder, "seed-*"), Has.Length.EqualTo(1));
     }
