@@ -55,7 +55,7 @@ internal sealed class InitClients
         draft.Notes.AddRange(errors.Select(error => $"The nightly job leaves a client out: {error.Given} {error.Message}."));
         draft.Clients = clients;
         draft.ClientLines = SuiteClientsReader.Write(written.FindAll(entry => clients.Exists(client => client.Name == entry.Name)));
-        draft.Notes.Add(clients is []
+        (clients is [] ? draft.Notes : draft.Explanations).Add(clients is []
             ? $"The nightly job runs none of your clients. To add one, see docs/nightly.md#your-clients."
             : $"The nightly job also runs {Names.And(clients.Select(Describe))}.");
     }
