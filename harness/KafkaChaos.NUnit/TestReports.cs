@@ -11,8 +11,6 @@ namespace KafkaChaos;
 /// <summary>Gives the current test the reports of its runs.</summary>
 internal static class TestReports
 {
-    private const int Width = 110;
-
     private static readonly ConditionalWeakTable<TestResult, List<Judgement>> Attached = [];
 
     /// <summary>The runs whose reports a test has.</summary>
@@ -42,12 +40,12 @@ internal static class TestReports
     public static bool HasFailedBy(Judgement run) =>
         run.Verdict == Verdict.Failed && TestContext.CurrentContext.Result.Outcome.Status == TestStatus.Failed && IsInMessage(run);
 
-    /// <summary>The result as the terminal shows it.</summary>
+    /// <summary>The result in the words of the terminal.</summary>
     /// <param name="run">Its verdict is the heading.</param>
     /// <param name="isGreen">Whether the test has passed. Below any other, a heading of PASSED would mislead.</param>
     public static string Describe(Judgement run, bool isGreen)
     {
-        var lines = new ResultLayout(run, run.Report ?? "none").Lines(Width).Select(line => line.Label + line.Text);
+        var lines = new ResultDocument(run).Brief(run.Report ?? "none").Quote();
         lines = run.Excerpt is null ? lines : lines.Append($"To judge it again: kafkachaos check {ShellText.Quoted(run.Excerpt)}");
         var hasHeading = isGreen || run.Verdict != Verdict.Passed;
         return string.Join('\n', hasHeading ? lines : lines.Skip(1));

@@ -119,7 +119,8 @@ public abstract class ClusterTest
             return (ExitCode.Environment, $"{output}{refused.Message}");
         }
 
-        VerdictConsole.Write(StandardOutput.Plain(output), result.Judgement, result.Folder.Path, result.Code);
+        var checks = new ResultDocument(result.Judgement).Verbose(result.Folder.Path, result.Code);
+        TerminalRenderer.Write(StandardOutput.Plain(output), checks);
         return (result.Code, output.ToString());
     }
 

@@ -58,7 +58,7 @@ public sealed class PackageTests : ClusterTest
 
         project.Write("ZoneLossTests.cs", test.Replace("minInSyncReplicas: 2", "minInSyncReplicas: 3", StringComparison.Ordinal));
         var output = await project.ShellAsync("! dotnet test --logger trx && grep -h '<ResultFile ' TestResults/*.trx");
-        Assert.That(output, Does.Contain("Expected: producers went on").And.Contain("  why ").And.Contain("  do "));
+        Assert.That(output, Does.Contain("Expected: producers went on").And.Contain("why: ").And.Contain("do: "));
         Assert.That(output, Does.Match("<ResultFile .*report-1.html"));
     }
 

@@ -31,7 +31,7 @@ internal static class VerdictWords
     /// <summary>A finding's statement for a place that doesn't show <see cref="Word"/>.</summary>
     public static string Statement(Finding finding) => finding.NotTested ? $"Not tested. {finding.Statement}" : finding.Statement;
 
-    /// <summary>Such as <c>FAILED  2 checks failed, 1 inconclusive, 15 passed  (exit code 1)</c>, with what must be told even where all hold.</summary>
+    /// <summary>Such as <c>FAILED  2 checks failed, 1 inconclusive, 15 passed  (exit code 1)</c>.</summary>
     public static string Last(Judgement judgement, int exitCode)
     {
         var counts = judgement.Findings
@@ -41,8 +41,7 @@ internal static class VerdictWords
             .Select((same, place) => $"{(place == 0 ? Checks(same.Count()) : Plurals.Count(same.Count()))} {same.Key}")
             .DefaultIfEmpty("nothing was judged");
         var word = judgement.Verdict.ToString().ToUpperInvariant() + Qualifier(judgement);
-        var notes = string.Concat(Notes(judgement).Select(note => $"; {note}"));
-        return $"{word}  {string.Join(", ", counts)}{notes}  (exit code {exitCode})";
+        return $"{word}  {string.Join(", ", counts)}  (exit code {exitCode})";
     }
 
     /// <summary>What a person must be told even of checks that passed.</summary>

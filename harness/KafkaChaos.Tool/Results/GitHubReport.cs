@@ -1,4 +1,3 @@
-using System.Text;
 using KafkaChaos.Checking;
 using KafkaChaos.Model;
 
@@ -11,7 +10,7 @@ internal static class GitHubReport
     public static void Tell(Judgement judgement) => Tell(Annotations(judgement), Summary(judgement));
 
     /// <summary>The same of a batch, with one annotation for each scenario.</summary>
-    public static void Tell(BatchResult batch) => Tell(Annotations(batch), BatchMarkdown.Of(batch));
+    public static void Tell(BatchResult batch) => Tell(Annotations(batch), Summary(batch));
 
     private static void Tell(IEnumerable<string> annotations, string text)
     {
@@ -33,7 +32,9 @@ internal static class GitHubReport
     public static IEnumerable<string> Annotations(Judgement judgement) =>
         from finding in judgement.Findings
         where finding.Verdict != Verdict.Passed
-        select Annotation(finding.Verdict == Verdict.Failed, $"{judgement.Scenario}: {Checking.Property.TitleWithId(finding.Property)}", new[] { VerdictWords.Statement(finding), finding.Cause, finding.Remedy }.OfType<string>());
+        let story = new Document().Paragraph(VerdictWords.Statement(finding)).Diagnosis(finding.Cause, finding.Remedy)
+        let title = $"{judgement.Scenario}: {Checking.Property.TitleWithId(finding.Property)}"
+        select Annotation(finding.Verdict == Verdict.Failed, title, story.Quote());
 
     /// <summary>One annotation for each scenario that may need somebody, the worst first: the runner shows only the first ten.</summary>
     public static IEnumerable<string> Annotations(BatchResult batch)
@@ -42,7 +43,7 @@ internal static class GitHubReport
             from entry in batch.WorstFirst
             where entry.Outcome >= BatchOutcome.Inconclusive
             let title = $"{entry.Name}: {BatchOutcomes.Word(entry.Outcome)}"
-            select Annotation(entry.Outcome >= BatchOutcome.NotStarted, title, entry.Reasons);
+            select Annotation(entry.Outcome >= BatchOutcome.NotStarted, title, BatchDocument.Story(entry).Quote());
         return batch switch
         {
             { WhyUnsafe: { } why } => scenarios.Prepend(Annotation(true, $"{batch.Name}: not safe", [why])),
@@ -54,29 +55,15 @@ internal static class GitHubReport
     private static string Annotation(bool isError, string title, IEnumerable<string> lines) =>
         $"::{(isError ? "error" : "warning")} title={Property(title)}::{Message(string.Join('\n', lines))}";
 
-    /// <summary>A run in Markdown: the answer, and a row for each check that did not pass or was not tested.</summary>
+    /// <summary>A run in Markdown: the answer, and each check that did not pass or was not tested.</summary>
     public static string Summary(Judgement judgement)
     {
-        var summary = RunSummary.Of(judgement);
-        var answer = $"{judgement.Impact} {summary.Sentence}".TrimStart();
-        var text = new StringBuilder(
-            $"### {Html.Word(judgement)}: {Markdown.Text(judgement.Scenario)}\n\n{Markdown.Text(answer)}\n");
-        text.Append(summary.Why is null ? "" : $"\n**Why:** {Markdown.Text(summary.Why)}\n");
-        text.Append(summary.Timeline.Count == 0 ? "" : "\n");
-        text.AppendJoin("", summary.Timeline.Select(entry => $"- {Durations.Tenths(entry.At)}: {Markdown.Text(entry.Text)}\n"));
-        text.Append(summary.Remedy is null ? "" : $"\n**What to do:** {Markdown.Text(summary.Remedy)}\n");
-
-        var open = judgement.Findings.Where(finding => !finding.HasPassed).OrderBy(finding => finding.IsSkipped).ToList();
-        if (open.Count > 0)
-        {
-            text.Append("\n| Check | Verdict | What was seen |\n|---|---|---|\n");
-            open.ForEach(finding => text.Append($"| {Markdown.Text(Checking.Property.TitleWithId(finding.Property))} | {VerdictWords.Word(finding)} | {Markdown.Text(finding.Statement)} |\n"));
-        }
-
-        var passed = $"{Plurals.Count(judgement.Findings.Count - open.Count, "check")} passed.";
-        var last = string.Join(' ', Remarks.Notes(judgement).Select(Markdown.Text).Append(passed));
-        return text.Append($"\n{last}\n").ToString();
+        var passed = $"{Plurals.Count(judgement.Findings.Count(finding => finding.HasPassed), "check")} passed.";
+        var checks = CheckList.Of(judgement, finding => !finding.HasPassed);
+        return MarkdownRenderer.Of(new ResultDocument(judgement).Whole().Details("the checks that did not pass", checks).Paragraph(passed));
     }
+
+    public static string Summary(BatchResult batch) => MarkdownRenderer.Of(new BatchDocument(batch).Whole());
 
     private static string Message(string text) => SafeText.Lines(text).Replace("%", "%25", StringComparison.Ordinal).Replace("\n", "%0A", StringComparison.Ordinal);
 

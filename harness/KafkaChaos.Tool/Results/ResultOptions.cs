@@ -1,5 +1,6 @@
 using System.CommandLine;
 using KafkaChaos.Checking;
+using Spectre.Console;
 
 namespace KafkaChaos.Tool;
 
@@ -50,12 +51,12 @@ internal sealed class ResultOptions(params string[] ownFormats)
         }
         else if (parsed.GetValue(_verbose))
         {
-            VerdictConsole.Write(judgement, place, code);
+            Show(parsed, new ResultDocument(judgement).Verbose(place, code));
         }
         else
         {
             var page = RunFiles.Of(place).Report;
-            ResultConsole.Write(StandardOutput.Console(), judgement, File.Exists(page) ? page : place);
+            Show(parsed, new ResultDocument(judgement).Brief(File.Exists(page) ? page : place));
         }
 
         GitHubReport.Tell(judgement);
@@ -74,7 +75,7 @@ internal sealed class ResultOptions(params string[] ownFormats)
         }
         else if (FormatOf(parsed) == FormatOption.Markdown)
         {
-            Console.Out.Write(BatchMarkdown.Of(batch));
+            Console.Out.Write(GitHubReport.Summary(batch));
         }
         else if (parsed.GetValue(_quiet))
         {
@@ -84,7 +85,7 @@ internal sealed class ResultOptions(params string[] ownFormats)
         else
         {
             WriteChecksIfVerbose(parsed, batch, place);
-            BatchConsole.Write(StandardOutput.Console(), batch, place);
+            Show(parsed, new BatchDocument(batch).Whole(place));
         }
 
         GitHubReport.Tell(batch);
@@ -131,11 +132,19 @@ internal sealed class ResultOptions(params string[] ownFormats)
         Write(parsed, batch, page, ExitCode.Of(batch));
     }
 
+    /// <summary>Writes an answer for people, set apart from the progress before it.</summary>
+    public void Show(ParseResult parsed, Document answer)
+    {
+        var console = StandardOutput.Console();
+        console.WriteLine();
+        TerminalRenderer.Write(console, answer, parsed.GetValue(_verbose));
+    }
+
     private void WriteChecksIfVerbose(ParseResult parsed, BatchResult batch, string place)
     {
         foreach (var judgement in parsed.GetValue(_verbose) ? JudgementsOf(batch) : [])
         {
-            VerdictConsole.Write(judgement, judgement.Folder ?? place, ExitCode.Of(judgement.Verdict));
+            Show(parsed, new ResultDocument(judgement).Verbose(judgement.Folder ?? place, ExitCode.Of(judgement.Verdict)));
         }
     }
 

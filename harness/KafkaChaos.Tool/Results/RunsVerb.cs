@@ -19,7 +19,7 @@ internal static class RunsVerb
             }
             else
             {
-                KeptRunsConsole.Write(StandardOutput.Console(), runs, path);
+                TerminalRenderer.Write(StandardOutput.Console(), KeptRunsDocument.Of(runs, path));
             }
 
             return ExitCode.Passed;

@@ -39,9 +39,10 @@ internal sealed class BatchFolder(string runs, Action<string> say)
             File.WriteAllText(JUnit, JUnitReport.Of(batch));
             var file = Read().With(Night.Of(batch, runs));
             WholeFile.Write(Nights, file.ToJson());
-            var nights = file.Of(batch.Name);
-            WholeFile.Write(Page, PageOf(nights));
-            return batch with { News = NightNews.Of(nights.FindAll(night => night.Started <= batch.Started)) };
+            var nights = file.Of(batch.Name).FindAll(night => night.Started <= batch.Started);
+            var told = batch with { News = NightNews.Of(nights) };
+            WholeFile.Write(Page, PageOf(told, nights));
+            return told;
         }
         catch (Exception refused) when (refused is IOException or UnauthorizedAccessException)
         {
@@ -71,7 +72,7 @@ internal sealed class BatchFolder(string runs, Action<string> say)
             var earlier = shard is null ? Read() : new NightFile([]);
             var batch = NotStarted(name ?? earlier.Nights.MaxBy(night => night.Started)?.Suite);
             var file = earlier.With(Night.Of(batch, runs));
-            var page = PageOf(file.Of(batch.Name));
+            var page = PageOf(batch, file.Of(batch.Name));
             Array.ForEach([Page, .. ownPages], path => WholeFile.Write(path, page));
             if (earlier.Nights.Count > 0)
             {
@@ -122,7 +123,8 @@ internal sealed class BatchFolder(string runs, Action<string> say)
             ? [page]
             : [];
 
-    private string PageOf(List<Night> nights) => SuitePage.Of(nights, page => File.Exists(Path.Combine(runs, page)));
+    private string PageOf(BatchResult batch, List<Night> nights) =>
+        SuitePage.Of(batch, nights, page => File.Exists(Path.Combine(runs, page)));
 
     private NightFile Read()
     {

@@ -49,7 +49,9 @@ internal static class BatchRunner
             Starting = (name, number, all) => error.WriteLine($"{(isAlone ? "\n" : LabelOf(number))}Run {number} of {all}: {SafeText.Line(name)}"),
             Ended = (name, number, run, soFar) =>
             {
-                error.WriteLine($"{(isAlone ? "" : LabelOf(number))}{BatchConsole.Line(name, run)}");
+                var outcome = $"{BatchOutcomes.Word(run.Outcome).ToUpperInvariant()}  {name}{BatchDocument.Took(run.Took)}";
+                var reason = run.Outcome == BatchOutcome.Passed ? "" : $": {run.Summary.Sentence}";
+                error.WriteLine(SafeText.Line($"{(isAlone ? "" : LabelOf(number))}{outcome}{reason}"));
                 Save(plan, soFar, options.Runs);
             },
             BeforeNext = spread is null ? null : spread.AfterRunAsync,

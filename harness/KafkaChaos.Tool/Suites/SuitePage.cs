@@ -2,7 +2,7 @@ using System.Globalization;
 
 namespace KafkaChaos.Tool;
 
-/// <summary>The last nights of a suite as one page (<c>suite.html</c>): what is new since the night before. It needs no server, no network and no script.</summary>
+/// <summary>The morning's page (<c>suite.html</c>): the last night's answer, and a chart of the nights before.</summary>
 /// <param name="nights">Of one suite, the oldest first; at least one.</param>
 /// <param name="isThere">Whether a page that a night names is still there: a CI system may carry only the summary.</param>
 internal sealed class SuitePage(IReadOnlyList<Night> nights, Func<string, bool> isThere)
@@ -16,9 +16,30 @@ internal sealed class SuitePage(IReadOnlyList<Night> nights, Func<string, bool> 
 
     private Night Last => nights[^1];
 
-    public static string Of(IReadOnlyList<Night> nights, Func<string, bool> isThere) => new SuitePage(nights, isThere).Write();
+    /// <param name="batch">The last night, with its news.</param>
+    /// <param name="nights">Up to that one.</param>
+    /// <param name="isThere">Whether a page that a night names is still there.</param>
+    public static string Of(BatchResult batch, IReadOnlyList<Night> nights, Func<string, bool> isThere) =>
+        new SuitePage(nights, isThere).Write(batch);
 
-    private string Write()
+    private string Write(BatchResult batch)
+    {
+        var reports = Last.Runs.ToLookup(run => run.Name, run => run.Report is { } page && isThere(page) ? page : null);
+        var answer = Last.IsPlaceholder()
+            ? new Document().Heading(new("Not started.", Emphasis.Doubtful)).Append(BatchDocument.Story(batch.Entries[0]))
+            : new BatchDocument(batch, entry => reports[entry.Name].FirstOrDefault()).Whole();
+        var minutes = Math.Ceiling(Last.Runs.Sum(run => run.Took.TotalMinutes));
+        var night = $"{Last.Suite} · night of {Text(Last.Started, "d MMMM yyyy, HH:mm")} UTC · {minutes:0} min";
+        var noNews = batch.News is [] && nights is [.., var before, _] ? $"Nothing is new since {NightNews.DayOf(before)}." : null;
+        var document = new Document()
+            .Paragraph(Phrase.Faint(night), noNews)
+            .Append(answer)
+            .Heading(nights.Count == 1 ? "The first night" : $"The last {Math.Min(nights.Count, MarkedNights)} nights", level: 2)
+            .Picture(Chart());
+        return HtmlRenderer.Page(document, PageTemplate.Read("suite.css", typeof(SuitePage)));
+    }
+
+    private string Chart()
     {
         var rows = ScenarioNights.In(nights)
             .Where(row => row.IsCurrent || row.Runs.TakeLast(MarkedNights).Any(run => run is not null))
@@ -26,34 +47,18 @@ internal sealed class SuitePage(IReadOnlyList<Night> nights, Func<string, bool> 
             .ThenByDescending(row => row.Troubles)
             .ToList();
         var marked = nights.TakeLast(MarkedNights).ToList();
-        var headline = Last.IsPlaceholder()
-            ? "Not started."
-            : BatchOutcomes.Headline([.. Last.Runs.Select(run => run.Outcome)], passedToo: false);
-        return PageTemplate.Fill(typeof(SuitePage), "suite", new Dictionary<string, string>
-        {
-            ["title"] = Html.Text(headline),
-            ["suite"] = Html.Text(Last.Suite),
-            ["night"] = Text(Last.Started, "d MMMM yyyy"),
-            ["changes"] = Paragraphs(NightNews.Of(nights)),
-            ["headline"] = Html.Text(headline),
-            ["unknown"] = Paragraphs(UnknownPlaces.Among(Last.NotChecked)),
-            ["accepted"] = Paragraphs(Last.Accepted),
-            ["news"] = string.Concat(rows.Where(row => row.Outcome >= BatchOutcome.Damaged).Select(News)),
-            ["nights"] = marked.Count == 1 ? "The first night" : $"The last {marked.Count} nights",
-            ["count"] = Number(marked.Count),
-            ["key"] = KeyOf(rows),
-            ["dates"] = string.Concat(marked.Select(DateCell)),
-            ["sums"] = string.Concat(marked.Select(FailuresCell)),
-            ["charted"] = nights.Count > 1 ? $"stall in {nights.Count} nights" : "",
-            ["rows"] = string.Concat(rows.Select(RowOf)),
-            ["remarks"] = RemarksOfLastNight(),
-            ["footer"] = Html.Text(Footer()),
-        });
+        var charted = nights.Count > 1 ? $"stall in {nights.Count} nights" : "";
+        return $"""
+            <ul class="key small">{KeyOf(rows)}</ul>
+            <table style="--nights: {Number(marked.Count)}"><thead>
+            <tr><th></th>{string.Concat(marked.Select(DateCell))}
+            <th class="ran">last run</th><th class="stall">stall</th><th class="wide">{charted}</th></tr>
+            <tr class="sum"><td></td>{string.Concat(marked.Select(FailuresCell))}<td colspan="3"></td></tr>
+            </thead><tbody>{string.Concat(rows.Select(RowOf))}</tbody></table>
+            """;
     }
 
     private static BatchOutcome StandingOf(ScenarioNights row) => row.OpenFailure is null ? row.Outcome : BatchOutcome.Failed;
-
-    private static string Paragraphs(IEnumerable<string> texts) => string.Concat(texts.Select(text => $"<p>{Html.Text(text)}</p>"));
 
     private static string KeyOf(List<ScenarioNights> rows) => string.Concat(rows
         .SelectMany(row => row.Runs.TakeLast(MarkedNights), (_, run) => run?.Outcome ?? BatchOutcome.NotRun)
@@ -68,33 +73,6 @@ internal sealed class SuitePage(IReadOnlyList<Night> nights, Func<string, bool> 
     {
         var failed = night.Runs.Count(run => run.Outcome == BatchOutcome.Failed);
         return $"<td><b>{(failed > 0 ? Number(failed) : "")}</b></td>";
-    }
-
-    private string Footer()
-    {
-        var minutes = Math.Ceiling(Last.Runs.Sum(run => run.Took.TotalMinutes));
-        var started = Text(Last.Started, "yyyy-MM-dd HH:mm");
-        var notChecked = string.Concat(Last.NotChecked.Select(sentence => $". Not checked: {sentence.TrimEnd('.')}"));
-        return $"{Plurals.Count(Last.Runs.Count, "scenario")} in {minutes:0} min, from {started} UTC{notChecked}";
-    }
-
-    private string News(ScenarioNights row)
-    {
-        var told = $"{row.Last!.Reason ?? BatchOutcomes.Word(row.Outcome)} {row.Last.Impact}".TrimEnd();
-        return $"""
-            <article class="{Class(row.Outcome)}"><h2>{Mark(row.Outcome)}{Link(row.Last, Html.Text(row.Name))}</h2>
-            <p>{Html.Text(told)}</p><span class="small soft">{row.Streak}</span></article>
-
-            """;
-    }
-
-    private string RemarksOfLastNight()
-    {
-        var items = string.Concat(
-            from run in Last.Runs
-            where run.Remark is not null
-            select $"<dt>{Link(run, Html.Text(run.Name))}</dt><dd>{Html.Text(run.Remark!)}</dd>");
-        return items.Length == 0 ? "" : $"""<section class="remarks"><h2>Notes on last night</h2><dl>{items}</dl></section>""";
     }
 
     private string RowOf(ScenarioNights row)

@@ -120,7 +120,7 @@ internal sealed class InterventionTests
     private static string Terminal(Judgement judgement)
     {
         using var terminal = new StringWriter();
-        ResultConsole.Write(StandardOutput.Plain(terminal), judgement, "report.html");
+        Shown.Result(StandardOutput.Plain(terminal), judgement, "report.html");
         return string.Join(' ', terminal.ToString().Split((char[])[' ', '\n'], StringSplitOptions.RemoveEmptyEntries));
     }
 }

@@ -148,18 +148,18 @@ internal sealed class StallTests
         var entry = new BatchEntry("zone", [new(1, BatchOutcome.Passed, RunSummary.Of(judgement), S(50), judgement)]);
         var batch = new BatchResult("nightly", DateTimeOffset.UnixEpoch, S(50), [entry], IsCancelled: false);
         using var terminal = new StringWriter();
-        ResultConsole.Write(StandardOutput.Plain(terminal), judgement, "report.html");
+        Shown.Result(StandardOutput.Plain(terminal), judgement, "report.html");
 
         string[] reports =
         [
-            terminal.ToString().Trim().Split('\n')[1],
             judgement.ToString().Split('\n')[1],
             RunPage.Of(run, judgement),
             GitHubReport.Summary(judgement),
-            BatchMarkdown.Of(batch),
-            SuitePage.Of([Night.Of(batch, ".")], _ => false),
+            GitHubReport.Summary(batch),
+            Shown.Page(batch),
         ];
         Assert.That(reports, Has.All.Contains(Numbers));
+        Assert.That($"{terminal}", Does.Contain("Producers stalled up to 7 s.").And.Contain("\nRecords lost: 0 of 222.\n"));
         Assert.That(JUnitReport.Of(batch), Does.Contain("""name="longest-write-stall-seconds" value="7.004" """));
         Assert.That(judgement.Producer.LongestPause, Is.EqualTo(judgement.Impact!.LongestWriteStall));
     }

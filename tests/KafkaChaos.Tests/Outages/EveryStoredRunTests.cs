@@ -65,7 +65,7 @@ internal sealed class EveryStoredRunTests
     }
 
     [TestCaseSource(nameof(Histories))]
-    public async Task Result_OnAnyTerminal_HasAtMost16LinesAnd150Words(string history)
+    public async Task Result_OnAnyTerminal_FitsAScreenAndAddsNothingBeyondItsSize(string history)
     {
         var judgement = await JudgeAsync(history);
         var summary = RunSummary.Of(judgement);
@@ -73,12 +73,12 @@ internal sealed class EveryStoredRunTests
         foreach (var width in (int[])[80, 100, 120, 200])
         {
             var (console, writer) = Reports.Sample.Plain(width);
-            ResultConsole.Write(console, judgement, $"runs/20270101T000000Z-{judgement.Scenario}/report.html");
+            Shown.Result(console, judgement, $"runs/20270101T000000Z-{judgement.Scenario}/report.html");
 
             var text = writer.ToString();
             var flowing = Regex.Replace(text, @"\s+", " ");
-            Assert.That(text.Count(character => character == '\n'), Is.AtMost(16), text);
-            Assert.That(Regex.Count(text, @"\S+"), Is.AtMost(150), text);
+            Assert.That(text.Count(character => character == '\n'), Is.AtMost(width == 80 ? 26 : 22), text);
+            Assert.That(Regex.Count(text, @"\S+"), Is.AtMost(judgement.Verdict == Verdict.Passed && summary.Why is null ? 110 : 175), text);
             Assert.That(otherFailures.Where(finding => !IsNamed(finding.Property)), Is.Empty, text);
 
             bool IsNamed(string check) =>

@@ -143,7 +143,7 @@ internal sealed class NamedOutageTests
     // As the terminal shows it, where it may be wrapped.
     private static string PrintedLine(Judgement judgement)
     {
-        var shown = string.Join(' ', new ResultLayout(judgement, "").Lines(80).Select(line => line.Text));
+        var shown = string.Join(' ', new ResultDocument(judgement).Brief("").Quote());
         return shown.Split("To allow just this outage, add `") is [_, var rest] ? rest.Split('`')[0] : $"no line in: {shown}";
     }
 

@@ -26,7 +26,7 @@ internal sealed class NotesOfAPassTests
         var judgement = await StoredOutages.JudgeAsync(Run);
         var (console, output) = Reports.Sample.Plain(width);
 
-        ResultConsole.Write(console, judgement, string.Concat(Enumerable.Repeat("my runs/", folders)) + "report.html");
+        Shown.Result(console, judgement, string.Concat(Enumerable.Repeat("my runs/", folders)) + "report.html");
 
         var text = Regex.Replace(output.ToString(), @"\s+", " ");
         Assert.That(judgement.Verdict, Is.EqualTo(Verdict.Passed));

@@ -19,7 +19,7 @@ internal sealed class OneStoryTests
     }
 
     [TestCaseSource(typeof(EveryStoredRunTests), nameof(EveryStoredRunTests.Histories))]
-    public async Task Result_OnAnyTerminal_ShowsEveryCitedStep(string history)
+    public async Task Result_OfAStoredRun_ShowsEveryCitedStep(string history)
     {
         var judgement = await StoredOutages.JudgeHistoryAsync(history);
         var summary = RunSummary.Of(judgement);
@@ -27,15 +27,12 @@ internal sealed class OneStoryTests
         // A terminal has no room for a long series. It must show the steps that are named, and the one that did the harm.
         var harm = summary.Why is null ? [] : summary.Trail?.Steps.Take(1).Select(step => step + 1) ?? [];
         var cited = StepsIn($"{summary.Sentence} {summary.Why} {summary.Remedy}").Union(harm).ToList();
-        foreach (var width in (int[])[80, 100, 120])
-        {
-            var lines = new ResultLayout(judgement, $"runs/20270101T000000Z-{judgement.Scenario}/report.html").Lines(width);
+        var result = new ResultDocument(judgement).Brief("report.html");
 
-            var events = lines.Where(line => line.Label.TrimEnd().EndsWith(" s", StringComparison.Ordinal));
-            var text = string.Join('\n', lines.Select(line => line.Label + line.Text));
-            Assert.That(events.SelectMany(line => StepsIn(line.Text)), Is.SupersetOf(cited), text);
-            Assert.That(lines.Except(events).Select(line => line.Text), Has.None.EndsWith("…"), text);
-        }
+        var events = result.Blocks.OfType<Block.List>().SelectMany(list => list.Items);
+        var text = string.Join('\n', result.Quote());
+        Assert.That(events.SelectMany(entry => StepsIn(entry.Text.Text)), Is.SupersetOf(cited), text);
+        Assert.That(new[] { summary.Sentence, summary.Why, summary.Remedy }.OfType<string>(), Has.None.EndsWith("…"), text);
     }
 
     [TestCaseSource(typeof(EveryStoredRunTests), nameof(EveryStoredRunTests.Histories))]

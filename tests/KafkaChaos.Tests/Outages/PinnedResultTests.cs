@@ -37,7 +37,7 @@ internal sealed class PinnedResultTests
     private static string[] ResultOf(Judgement judgement)
     {
         var (console, output) = Reports.Sample.Plain(TerminalWidth);
-        ResultConsole.Write(console, judgement, "report.html");
+        Shown.Result(console, judgement, "report.html");
 
         // The tool calls itself by another name if the launcher has started the tests.
         return output.ToString().Replace("./kafkachaos", "kafkachaos", StringComparison.Ordinal).Trim('\n').Split('\n');

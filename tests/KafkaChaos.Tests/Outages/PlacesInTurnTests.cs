@@ -110,10 +110,12 @@ internal sealed class PlacesInTurnTests
         var judgement = run.Judge();
         var (console, terminal) = Reports.Sample.Plain(120);
 
-        ResultConsole.Write(console, judgement, "report.html");
+        var entry = new BatchEntry("night", [new(1, BatchOutcome.Failed, RunSummary.Of(judgement), default, judgement)]);
+
+        Shown.Result(console, judgement, "report.html");
 
         string[] reports =
-            [terminal.ToString(), RunPage.Of(run, judgement), VerdictFile.Of([judgement]), SuitePage.Of([NightOf(judgement)], _ => false)];
+            [terminal.ToString(), RunPage.Of(run, judgement), VerdictFile.Of([judgement]), Shown.Page(Reports.Sample.Batch(entry))];
         Assert.That(reports, Is.All.Contain(Sentence));
     }
 
@@ -133,7 +135,7 @@ internal sealed class PlacesInTurnTests
     {
         var night = NightOf(await StoredOutages.JudgeAsync(name));
 
-        var page = SuitePage.Of([night], _ => false);
+        var page = Shown.Page([night], _ => false);
 
         Assert.That(night.Runs[0].Metrics[0].Stall, hadOutage ? Is.Null : Is.Not.Null);
         Assert.That(page, hadOutage ? Does.Contain(">outage</td>").And.Not.Contain("<path d=\"M0.5") : Does.Contain("<path d=\"M0.5"));

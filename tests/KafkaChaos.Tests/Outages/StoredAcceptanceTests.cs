@@ -52,7 +52,7 @@ internal sealed class StoredAcceptanceTests
         var night = await NightOfAsync(Accepting(run, limits, OfMain).Judge());
 
         Assert.That(ExitCode.Of(night), Is.EqualTo(ExitCode.Passed));
-        Assert.That(BatchMarkdown.Of(night), Does.Contain("outage of site main is accepted").And.Not.Contain("To fail on this"));
+        Assert.That(GitHubReport.Summary(night), Does.Contain("outage of site main is accepted").And.Not.Contain("To fail on this"));
         Assert.That(JUnitReport.Of(night), Does.Not.Contain("<failure").And.Not.Contain("<error").And.Contain("main is accepted"));
     }
 
@@ -64,9 +64,9 @@ internal sealed class StoredAcceptanceTests
         var night = await NightOfAsync(Accepting(run, run.Scenario.Expect, OfMain).Judge());
 
         await using var terminal = new StringWriter();
-        BatchConsole.Write(StandardOutput.Plain(terminal), night, "suite.html");
+        Shown.Batch(StandardOutput.Plain(terminal), night, "suite.html");
         Assert.That(ExitCode.Of(night), Is.EqualTo(ExitCode.Inconclusive));
-        Assert.That(new[] { $"{terminal}", BatchMarkdown.Of(night) }, Is.All.Match(@"left\s+out:\s+power-off\s+site\s+annex"));
+        Assert.That(new[] { $"{terminal}", GitHubReport.Summary(night) }, Is.All.Match(@"left\s+out:\s+power-off\s+site\s+annex"));
     }
 
     [TestCase("cellar", "lost consumed-lost")]

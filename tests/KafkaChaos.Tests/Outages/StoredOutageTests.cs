@@ -19,7 +19,7 @@ internal sealed class StoredOutageTests
         var run = (await StoredOutages.ReadAsync(name)).AllowingOutages();
         var judgement = run.Judge();
         using var terminal = new StringWriter();
-        ResultConsole.Write(StandardOutput.Plain(terminal), judgement, "report.html");
+        Shown.Result(StandardOutput.Plain(terminal), judgement, "report.html");
         var page = RunPage.Of(run, judgement);
 
         Assert.That(ExitCode.Of(judgement.Verdict), Is.Zero);
@@ -43,7 +43,7 @@ internal sealed class StoredOutageTests
             await VerdictFile.WriteAsync(verdict, run.AllowingOutages().Judge(), default);
             using var terminal = new StringWriter();
 
-            KeptRunsConsole.Write(StandardOutput.Plain(terminal), await new KeptRuns(runs.FullName).AllAsync(default), "");
+            TerminalRenderer.Write(StandardOutput.Plain(terminal), KeptRunsDocument.Of(await new KeptRuns(runs.FullName).AllAsync(default), ""));
 
             Assert.That(terminal.ToString(), Does.Contain("passed with expected damage").And.Match(@"The\s+quorum\s+was\s+lost"));
         }

@@ -35,11 +35,11 @@ internal sealed class ToldEffectTests
         var judgement = await StoredOutages.JudgeAsync("others/rebuild-from-one-of-two");
         var trial = judgement.Trial!;
         var (console, verbose) = Reports.Sample.Plain(120);
-        VerdictConsole.Write(console, judgement, "run", 0);
+        Shown.Checks(console, judgement, "run", 0);
 
         string[] reports =
         [
-            string.Join('\n', new ResultLayout(judgement, "report.html").Lines(120).Select(line => line.Text)),
+            string.Join('\n', new ResultDocument(judgement).Brief("report.html").Quote()),
             string.Join('\n', StoryLines.Of(RunData.Of(trial), trial).Select(line => line.Text)),
             verbose.ToString(),
             VerdictFile.Of([judgement]),

@@ -56,7 +56,7 @@ internal sealed class TwoFaultTests
         var junit = JUnitReport.Of(new BatchResult("suite", default, TimeSpan.Zero, [entry], IsCancelled: false));
         Assert.That(parts.Where(part => !page.Contains(part, StringComparison.Ordinal)), Is.Empty);
         Assert.That(parts.Where(part => !WebUtility.HtmlDecode(junit).Contains(part, StringComparison.Ordinal)), Is.Empty);
-        Assert.That(entry.Lines, Is.SupersetOf([summary.Sentence, summary.Why, summary.Remedy]));
+        Assert.That(BatchDocument.Story(entry).Quote(), Is.SupersetOf([summary.Sentence, $"why: {summary.Why}", $"do: {summary.Remedy}"]));
     }
 
     [Test]
@@ -85,7 +85,7 @@ internal sealed class TwoFaultTests
     private static string Printed(Judgement judgement)
     {
         using var terminal = new StringWriter();
-        ResultConsole.Write(StandardOutput.Plain(terminal), judgement, "runs/20270101T000000Z-a-scenario-with-a-long-name/report.html");
+        Shown.Result(StandardOutput.Plain(terminal), judgement, "runs/20270101T000000Z-a-scenario-with-a-long-name/report.html");
         return terminal.ToString();
     }
 }

@@ -27,7 +27,7 @@ public sealed class CiReportTests
             Assert.That(cases.Select(one => (string?)one.Attribute("name")), Is.EqualTo((string[])["bite", "bite 2", "lost"]));
             Assert.That(cases.Select(one => one.Elements().SingleOrDefault()?.Name.LocalName), Is.EqualTo((string?[])[null, "error", "failure"]));
             Assert.That((string?)cases[2].Element("failure")!.Attribute("message"), Is.EqualTo("5 records were lost: 100%\uFFFD <gone>."));
-            Assert.That(cases[2].Element("failure")!.Value, Does.Contain("Do: Add a broker.\n+3.000 s  log: a line"));
+            Assert.That(cases[2].Element("failure")!.Value, Does.Contain("do: Add a broker.\n+3.000 s  log: a line"));
         });
     }
 
@@ -35,24 +35,30 @@ public sealed class CiReportTests
     public void GitHubAnnotatesWhatDidNotPass() => Assert.That(GitHubReport.Annotations(Red), Is.EqualTo((string[])
     [
         "::warning title=sample%3A fault took effect (bite)::Step 2 is in doubt.",
-        "::error title=sample%3A lost records (lost)::5 records were lost: 100%25\uFFFD <gone>.%0AAdd a broker.",
+        "::error title=sample%3A lost records (lost)::5 records were lost: 100%25\uFFFD <gone>.%0Ado: Add a broker.",
     ]));
 
     [Test]
     public void GitHubSummarizesARun() => Assert.That(GitHubReport.Summary(Red), Is.EqualTo(
         """
-        ### Failed: sample
+        # FAILED  sample
 
         5 records were lost: 100%� \<gone\>.
 
-        - 3.0 s: a line
-
         **What to do:** Add a broker.
 
-        | Check | Verdict | What was seen |
-        |---|---|---|
-        | fault took effect (bite) | inconclusive | Step 2 is in doubt. |
-        | lost records (lost) | failed | 5 records were lost: 100%� \<gone\>. |
+        - 3\.0 s: a line
+
+        <details><summary>The checks that did not pass</summary>
+
+        - **INCONCLUSIVE**: fault took effect (bite): Step 2 is in doubt.
+        - **FAILED**: lost records (lost): 5 records were lost: 100%� \<gone\>.
+
+          **What to do:** Add a broker.
+
+          \+3.000 s  log: a line
+
+        </details>
 
         1 check passed.
 

@@ -11,10 +11,10 @@ public sealed class LineEndTests
         new("recovery", Verdict.Inconclusive, string.Join(' ', Enumerable.Repeat("It came back.", 20)), [], []));
 
     [Test]
-    public void NoLineOfAResultEndsInSpaces() => Check(writer => ResultConsole.Write(StandardOutput.Plain(writer), Judgement, "runs/x"), "Both copies were there.");
+    public void NoLineOfAResultEndsInSpaces() => Check(writer => Shown.Result(StandardOutput.Plain(writer), Judgement, "runs/x"), "Both copies were there.");
 
     [Test]
-    public void NorDoesOneOfAllChecks() => Check(writer => VerdictConsole.Write(StandardOutput.Plain(writer), Judgement, "runs/x", 1), "It came back.");
+    public void NorDoesOneOfAllChecks() => Check(writer => Shown.Checks(StandardOutput.Plain(writer), Judgement, "runs/x", 1), "It came back.");
 
     private static void Check(Action<TextWriter> write, string sentence)
     {

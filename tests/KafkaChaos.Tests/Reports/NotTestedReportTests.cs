@@ -24,11 +24,11 @@ public sealed class NotTestedReportTests
     public void Result_OptionalTestMissed_CountsItApartFromThoseThatPassed() =>
         Assert.That(
             Result(Green),
-            Does.StartWith("\nPASSED").And.Contain($"note  {Note}.\n").And.Contain("\n1 check passed, 1 not tested."));
+            Does.StartWith("PASSED").And.Contain($"\n{Note}.\n").And.Contain("\n1 check passed, 1 not tested."));
 
     [Test]
     public void Result_RequiredTestMissed_IsTheReason() =>
-        Assert.That(Result(Untested), Does.StartWith("\nINCONCLUSIVE  sample\nNot tested: No fault hit a leader.\n"));
+        Assert.That(Result(Untested), Does.StartWith("INCONCLUSIVE  sample\nNot tested: No fault hit a leader.\n"));
 
     [Test]
     public void Result_RequiredTestMissedBesideAFailure_IsCounted() => Assert.That(
@@ -39,12 +39,12 @@ public sealed class NotTestedReportTests
     public void AllChecks_TestsMissed_NamesEach()
     {
         var (console, text) = Plain(140);
-        VerdictConsole.Write(console, Untested, "runs/x", 3);
+        Shown.Checks(console, Untested, "runs/x", 3);
         Assert.That(
             Seen(text),
-            Does.Match("controller failover +not tested +No fault hit the controller")
-                .And.Match("leaders +NOT TESTED +No fault hit a leader")
-                .And.Contain("INCONCLUSIVE  1 check inconclusive, 1 passed, 1 not tested;"));
+            Does.Match(@"not tested +controller failover \(controller\): No fault hit the controller")
+                .And.Match("NOT TESTED +leaders: No fault hit a leader")
+                .And.Contain("INCONCLUSIVE  1 check inconclusive, 1 passed, 1 not tested  (exit"));
     }
 
     [Test]
@@ -52,8 +52,8 @@ public sealed class NotTestedReportTests
     {
         var batch = Batch(Entry("green", Green), Entry("untested", Untested));
         var (console, text) = Plain(140);
-        BatchConsole.Write(console, batch, "suite.html");
-        string[] summaries = [Seen(text), BatchMarkdown.Of(batch), SuitePage.Of([Night.Of(batch, "runs")], _ => false)];
+        Shown.Batch(console, batch, "suite.html");
+        string[] summaries = [Seen(text), GitHubReport.Summary(batch), Shown.Page(batch)];
         Assert.That(
             summaries,
             Has.All.Contain("Not tested: No fault hit a leader.").And.All.Contain($"{Note}. Not tested: controller failover."));
@@ -86,10 +86,16 @@ public sealed class NotTestedReportTests
     {
         Assert.That(GitHubReport.Summary(Untested), Does.EndWith(
             $"""
-            | leaders | not tested | No fault hit a leader. |
-            | controller failover (controller) | not tested | No fault hit the controller. |
+            {Note}.
 
-            {Note}. 1 check passed.
+            <details><summary>The checks that did not pass</summary>
+
+            - not tested: controller failover (controller): No fault hit the controller.
+            - **NOT TESTED**: leaders: No fault hit a leader.
+
+            </details>
+
+            1 check passed.
 
             """));
         Assert.That(GitHubReport.Annotations(Untested).Single(), Does.EndWith("::Not tested. No fault hit a leader."));
@@ -136,7 +142,7 @@ public sealed class NotTestedReportTests
     private static string Result(Judgement judgement)
     {
         var (console, text) = Plain(140);
-        ResultConsole.Write(console, judgement, "runs/x");
+        Shown.Result(console, judgement, "runs/x");
         return Seen(text);
     }
 }

@@ -32,14 +32,13 @@ public sealed class ResultConsoleTests
 
         Assert.That(Printed(Judgement(new("quorum", Verdict.Passed, "fine", [], []), recovery, Lost)), Is.EqualTo(
             """
-
             FAILED  sample
             2,423 of 3,551 acknowledged records were lost.
-
               why   Both copies of every partition were in site east, which lost power at 74.2 s.
               do    Put one broker in zone c.
 
-            1 more check failed: recovery. 1 passed. Report: runs/x
+            1 more check failed: recovery. 1 passed.
+            Report: runs/x
 
             """));
     }
@@ -59,10 +58,10 @@ public sealed class ResultConsoleTests
     {
         var lines = Printed(new Story().Judge()).Trim().Split('\n');
 
-        Assert.That(lines[2], Does.Match(@"^The quorum survived, and zookeeper-\w-1 leads it now\. Producers stalled up to [\d.]+ s\."));
-        Assert.That($"{lines[2]} {lines[3]}", Does.EndWith("The ISR fell to its minimum of 2."));
+        Assert.That(lines[1], Does.Match(@"^The quorum survived, and zookeeper-\w-1 leads it now\. Producers stalled up to [\d.]+ s\."));
+        Assert.That($"{lines[1]} {lines[2]}", Does.EndWith("The ISR fell to its minimum of 2."));
         Assert.That(lines, Has.Some.Match(@"^ +\d+\.\d s  step 1 killed zone b$").And.None.Contain("why"));
-        Assert.That(lines, Has.Length.AtMost(13));
+        Assert.That(lines, Has.Length.AtMost(14));
     }
 
     [Test]
@@ -70,7 +69,7 @@ public sealed class ResultConsoleTests
     {
         var unexplained = Lost with { Cause = null, Remedy = null, Evidence = [new(At(3), "delivery report", "orders/1 #7 is gone")] };
 
-        Assert.That(Printed(Judgement(unexplained)), Does.Contain("were lost.\n\n        3.0 s  orders/1 #7 is gone\n  do "));
+        Assert.That(Printed(Judgement(unexplained)), Does.Contain("were lost.\n  do ").And.Contain("\n  3.0 s  orders/1 #7 is gone\n"));
     }
 
     [TestCase("lost", "FAILED", "1 of 222 acknowledged records")]
@@ -84,8 +83,7 @@ public sealed class ResultConsoleTests
         var lines = Printed(story.Judge(), width: 200).Trim().Split('\n');
 
         Assert.That(lines[0], Is.EqualTo($"{verdict}  lose-a-zone"));
-        Assert.That(lines[1], Does.StartWith("Records lost: "));
-        Assert.That(lines[2], Does.Contain(words));
+        Assert.That(lines[1], Does.Contain(words));
     }
 
     [Test]
@@ -99,7 +97,7 @@ public sealed class ResultConsoleTests
     }
 
     [Test]
-    public void Result_WhenEveryCheckFailsAtLength_KeepsTheLimitAndNamesEach()
+    public void Result_WhenEveryCheckFailsAtLength_CutsTheirWordsAndNamesEach()
     {
         var wordy = string.Join(' ', Enumerable.Repeat("something", 200));
         var checks = Property.All.Select(check => check.Name).ToList();
@@ -107,15 +105,31 @@ public sealed class ResultConsoleTests
 
         var text = Printed(Judgement([.. findings]), width: 120);
 
-        Assert.That(text.Count(character => character == '\n'), Is.AtMost(16), text);
-        Assert.That(Brevity.WordsIn(text), Is.AtMost(150), text);
+        Assert.That(text.Split("something"), Has.Length.AtMost(150), text);
         Assert.That(text.Split([' ', ',', '.', '\n']), Is.SupersetOf(checks.Except([SplitBrain.Property])));
     }
+
+    [Test]
+    public async Task Result_OfALossAndAnOutage_HasEachFigureOnceAndNamesTheTopic()
+    {
+        var text = Printed(await Outages.StoredOutages.JudgeAsync("others/zookeeper-network-flaps"), width: 200);
+
+        Assert.That(text.Split("69 of 945"), Has.Length.EqualTo(2), text);
+        Assert.That(text.Split("9.7 s"), Has.Length.EqualTo(2), text);
+        Assert.That(text, Does.Contain("Lost from pushes. Longest stall: writing 1.1 s."));
+    }
+
+    [TestCase("stalled for 5 s.", "5 s", true)]
+    [TestCase("stalled for 15 s, and 0.5 s", "5 s", false)]
+    [TestCase("orders/2 was lost", "orders", true)]
+    [TestCase("orders.eu/2 and old-orders were lost", "orders", false)]
+    public void Has_PartOfALongerWord_DoesNotCount(string text, string words, bool has) =>
+        Assert.That(Brevity.Has(text, words), Is.EqualTo(has));
 
     private static string Printed(Judgement judgement, int width = 100)
     {
         var (console, text) = Plain(width);
-        ResultConsole.Write(console, judgement, "runs/x");
+        Shown.Result(console, judgement, "runs/x");
         return Seen(text);
     }
 

@@ -18,57 +18,41 @@ public sealed class VerdictConsoleTests
     private static readonly Finding Unseen = new("unseen", Verdict.Inconclusive, "the final read of orders/1 stopped at 17 of 20", [], []);
 
     [Test]
-    public void OneCauseIsOneLineAtTheEnd()
-    {
-        var (console, text) = Plain(120);
-        var doubted = Unseen with { Cause = "The read stopped early.", Remedy = "Read again." };
-        VerdictConsole.Write(console, Judgement(doubted, doubted with { Property = "moved" }, Unseen with { Property = "software" }), "runs/x", 2);
-        Assert.That(Seen(text), Does.Contain("INCONCLUSIVE  final read (unseen), changed offsets (moved): The read stopped early. Read again.\nINCONCLUSIVE  software versions (software): the final read"));
-    }
+    public void Note_OfACheckThatPassed_FollowsTheAnswer() => Assert.That(
+        Written(90, Judgement(Quorum with { Note = "24 of 86 sends failed" }), 0),
+        Does.StartWith("PASSED  sample\nEvery check passed.\n\n24 of 86 sends failed.\n"));
 
     [Test]
-    public void WhatMustBeToldEvenWhereAllHoldsStandsInTheLastLine()
-    {
-        var (console, text) = Plain(90);
-        VerdictConsole.Write(console, Judgement(Quorum with { Note = "24 of 86 sends failed" }), "runs/x", 0);
-        Assert.That(Seen(text), Does.Contain("PASSED  1 check passed; 24 of 86 sends failed  (exit code 0)"));
-    }
-
-    [Test]
-    public void AFailureIsShownInPlaceAndOnceMoreAtTheEnd()
+    public void Checks_OfAFailedRun_FollowTheAnswerWithTheWorstLast()
     {
         var (console, text) = Plain(94);
-        VerdictConsole.Write(console, Judgement(Quorum, Unseen, Lost) with { Derivations = ["three voters, one dies: two of three are a majority"] }, "runs/20260101T000000Z-sample", 1);
+        Shown.Checks(console, Judgement(Quorum, Unseen, Lost) with { Derivations = ["three voters, one dies: two of three are a majority"] }, "runs/20260101T000000Z-sample", 1);
         Assert.That(Seen(text), Is.EqualTo(
             """
+            FAILED  sample
+            12 of 7000 acknowledged records were lost, expected at most 0
+              do    Read the nodes' logs in the run folder, beginning with their summary.
+
+              20.0 s  orders/0 persisted at offset 0
 
             Does it survive?
-
-
-              check          verdict        what was seen
-            ──────────────────────────────────────────────────────────────────────────────────────────────
-              quorum         passed         the quorum survived: zookeeper-a-1 leads, elected after
-                                            0.412 s, expected at most 10 s
-                                              +12.345 s  zookeeper-a-1 srvr: Mode: leader
-                                              log: LEADING - LEADER ELECTION TOOK - 275 MS
-              final read     INCONCLUSIVE   the final read of orders/1 stopped at 17 of 20
-              lost records   FAILED         12 of 7000 acknowledged records were lost, expected at most
-                                            0
-                                              +20.000 s  delivery report: orders/0 persisted at offset 0
-                                              +21.000 s  delivery report: orders/1 persisted at offset 1
-                                              +22.000 s  delivery report: orders/2 persisted at offset 2
-                                              +23.000 s  delivery report: orders/3 persisted at offset 3
-                                              3 more in verdict.json
-
+              passed        quorum: the quorum survived: zookeeper-a-1 leads, elected after 0.412 s,
+                            expected at most 10 s
+                            +12.345 s  zookeeper-a-1 srvr: Mode: leader
+                            log: LEADING - LEADER ELECTION TOOK - 275 MS
+              INCONCLUSIVE  final read (unseen): the final read of orders/1 stopped at 17 of 20
+              FAILED        lost records (lost): 12 of 7000 acknowledged records were lost, expected at
+                            most 0
+                            +20.000 s  delivery report: orders/0 persisted at offset 0
+                            +21.000 s  delivery report: orders/1 persisted at offset 1
+                            +22.000 s  delivery report: orders/2 persisted at offset 2
+                            +23.000 s  delivery report: orders/3 persisted at offset 3
+                            3 more in verdict.json
 
             KafkaChaos derived these limits from the cluster:
-            -  three voters, one dies: two of three are a majority
+            - three voters, one dies: two of three are a majority
 
             Run folder: runs/20260101T000000Z-sample
-
-            FAILED        lost records (lost): 12 of 7000 acknowledged records were lost, expected at most
-                          0
-            INCONCLUSIVE  final read (unseen): the final read of orders/1 stopped at 17 of 20
 
             FAILED  1 check failed, 1 inconclusive, 1 passed  (exit code 1)
 
@@ -113,7 +97,7 @@ public sealed class VerdictConsoleTests
     {
         var (console, text) = Console(100, AnsiSupport.Yes);
         var finding = new Finding("[bold]x[/]", Verdict.Failed, "saw [red]n[/]] and [[\u001b[2Jdone", [], [new(null, "[log", "a ] b \u0007")]);
-        VerdictConsole.Write(console, Judgement(finding), "runs/[x]", 1);
+        Shown.Checks(console, Judgement(finding), "runs/[x]", 1);
         Assert.That(text.ToString(), Does.Contain("[bold]x[/]").And.Contain("saw [red]n[/]] and [[\uFFFD[2Jdone").And.Contain("[log: a ] b \uFFFD").And.Contain("runs/[x]").And.Not.Contain("\u001b[2J"));
     }
 
@@ -134,7 +118,7 @@ public sealed class VerdictConsoleTests
     {
         var folder = "/" + string.Join('/', Enumerable.Repeat("a long name", 20));
         var (console, text) = Plain(40);
-        VerdictConsole.Write(console, Judgement(Quorum), folder, 0);
+        Shown.Checks(console, Judgement(Quorum), folder, 0);
         Assert.That(text.ToString(), Does.Contain($"\nRun folder: {folder}\n"));
     }
 
@@ -157,7 +141,7 @@ public sealed class VerdictConsoleTests
     private static string Written(int width, Judgement judgement, int exitCode)
     {
         var (console, text) = Plain(width);
-        VerdictConsole.Write(console, judgement, "runs/x", exitCode);
+        Shown.Checks(console, judgement, "runs/x", exitCode);
         return Seen(text);
     }
 }

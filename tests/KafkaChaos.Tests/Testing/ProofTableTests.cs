@@ -76,6 +76,6 @@ internal sealed class ProofTableTests
 
         constraint.ApplyTo(await StoredOutages.JudgeAsync("killed-voters-pass")).WriteMessageTo(message);
 
-        Assert.That($"{message}", Does.Contain("Survived = False").And.Contain("  why ").And.Not.Contain("PASSED"));
+        Assert.That($"{message}", Does.Contain("Survived = False").And.Contain("why: ").And.Not.Contain("PASSED"));
     }
 }

@@ -72,7 +72,7 @@ internal sealed class ProvesTests
 
         Proves.QuorumSurvived.ApplyTo(await StoredOutages.JudgeAsync(WithoutMajority)).WriteMessageTo(message);
 
-        Assert.That($"{message}", Does.Contain("But was:  Survived = False").And.Contain("  why ").And.Contain("  do "));
+        Assert.That($"{message}", Does.Contain("But was:  Survived = False").And.Contain("why: ").And.Contain("do: "));
     }
 
     // The fixture then adds neither the result nor its advice to expect the damage.

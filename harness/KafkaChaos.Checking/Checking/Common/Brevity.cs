@@ -1,3 +1,5 @@
+using System.Text.RegularExpressions;
+
 namespace KafkaChaos.Checking;
 
 /// <summary>Measures and limits the length of what a summary says.</summary>
@@ -39,6 +41,10 @@ internal static class Brevity
         var sentences = text.TrimEnd('.').Split(". ").Select(sentence => $"{sentence}.");
         return string.Join(' ', sentences.Where(sentence => !told.Contains(sentence, StringComparison.Ordinal)));
     }
+
+    /// <summary>Whether a text has these words, and not only as a part of longer ones: "15 s" doesn't have "5 s".</summary>
+    public static bool Has(string text, string words) =>
+        Regex.IsMatch(text, $@"(?<![\w.,-]){Regex.Escape(words)}(?![\w-]|[.,]\w)");
 
     private static string[] Split(string text) => text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries);
 }

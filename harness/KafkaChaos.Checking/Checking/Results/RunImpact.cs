@@ -86,46 +86,67 @@ public sealed record RunImpact
     internal long? AcknowledgedBeforePowerFailure => Faults.Max(fault => fault.AcknowledgedBefore);
 
     /// <summary>The three numbers and whatever else clients suffered, after the numbers of a service.</summary>
-    public override string ToString()
+    public override string ToString() => Beside(null);
+
+    /// <summary>The same without the numbers that a sentence has told, and without those that were not measured.</summary>
+    internal string Beside(string? told)
     {
         if (Service is not null)
         {
-            return AcknowledgedRecords == 0 ? $"{Service}" : $"{Service} {DescribeLoad()}";
+            return AcknowledgedRecords == 0 ? $"{Service}" : $"{Service} {DescribeLoad(told)}";
         }
 
         if (AreStallsIntended)
         {
-            var loss = IsQuorumOnly ? null : $"Records lost: {DescribeLoss()}.";
-            return FactText.Sentences(loss, "The scenario causes outages on purpose.");
+            return FactText.Sentences(IsQuorumOnly ? null : LossBeside(told), "The scenario causes outages on purpose.");
         }
 
         var hasLoad = AcknowledgedRecords > 0 || LongestWriteStall is not null || LongestReadStall is not null;
-        return hasLoad ? DescribeLoad() : DescribeWithoutLoad();
+        return hasLoad ? DescribeLoad(told) : DescribeWithoutLoad(told);
     }
 
     // Of ZooKeeper alone, the three numbers would read as if nothing had been measured.
-    private string DescribeWithoutLoad()
+    private string DescribeWithoutLoad(string? told)
     {
         var records = IsQuorumOnly ? null : "No acknowledged Kafka record was at risk.";
-        return Stalls.FirstOrDefault(stall => stall.Kind == StallKind.Quorum) is { } longest
-            ? FactText.Sentences(records, $"Longest stall of the quorum: {Describe(longest.Length, StallKind.Quorum)}.")
-            : records ?? "No stall of the quorum was seen.";
+        return Stalls.FirstOrDefault(stall => stall.Kind == StallKind.Quorum) switch
+        {
+            null => records ?? "No stall of the quorum was seen.",
+            var longest when IsTold(told, longest.Length) => records ?? "",
+            var longest => FactText.Sentences(records, $"Longest stall of the quorum: {Describe(longest.Length, StallKind.Quorum)}."),
+        };
     }
 
-    private string DescribeLoad()
+    private string DescribeLoad(string? told)
     {
-        var writing = Describe(LongestWriteStall, StallKind.Write);
-        var quorum = QuorumOutage is null ? "" : $", quorum {Describe(QuorumOutage, StallKind.Quorum)}";
         var commits = Stalls.FirstOrDefault(stall => stall is { Kind: StallKind.Commit, IsDamage: true });
-        var committing = commits is null ? "" : $", committing {Describe(commits.Length, StallKind.Commit)}";
         var gap = GapInPlaceOfReadStall();
-        var reading = gap is null ? $", reading {Describe(LongestReadStall, StallKind.Read)}" : "";
+        (string Name, TimeSpan? Length, StallKind Kind, bool IsShown)[] stalls =
+        [
+            ("writing", LongestWriteStall, StallKind.Write, true),
+            ("reading", LongestReadStall, StallKind.Read, gap is null),
+            ("committing", commits?.Length, StallKind.Commit, commits is not null),
+            ("quorum", QuorumOutage, StallKind.Quorum, QuorumOutage is not null),
+        ];
+        var untold = stalls.Where(stall => stall.IsShown && !IsTold(told, stall.Length))
+            .Select(stall => $"{stall.Name} {Describe(stall.Length, stall.Kind)}")
+            .ToList();
         return FactText.Sentences(
-            $"Records lost: {DescribeLoss()}.",
+            LossBeside(told),
             RecordsReadAgain == 0 ? null : $"Read again: {Plurals.Count(RecordsReadAgain)}.",
-            $"Longest stall: writing {writing}{reading}{committing}{quorum}.",
+            untold.Count == 0 ? null : $"Longest stall: {string.Join(", ", untold)}.",
             gap,
             FailedClients.Count == 0 ? null : $"A client of {Names.Some(FailedClients)} failed for good.");
+    }
+
+    private static bool IsTold(string? told, TimeSpan? stall) =>
+        told is not null && (stall is not { } length || Brevity.Has(told, Durations.Seconds(length)));
+
+    private string? LossBeside(string? told)
+    {
+        var count = $"{Plurals.Count(LostRecords ?? 0)} of {Plurals.Count(AcknowledgedRecords)} acknowledged records";
+        var isTold = LostRecords > 0 && UnreadRecords == 0 && Brevity.Has(told ?? "", count);
+        return isTold ? null : $"Records lost: {DescribeLoss()}.";
     }
 
     // A record waits only from its acknowledgement, so the stall of reading lacks the time in which nothing was written.

@@ -38,10 +38,6 @@ internal sealed record BatchEntry(string Name, IReadOnlyList<BatchRun> Runs)
     /// <summary>The notes of its checks, and what was not tested; null if there is neither.</summary>
     public string? Remark => Decisive?.Judgement is { } judgement ? Remarks.Line(judgement) : null;
 
-    /// <summary>The three numbers, where it has a verdict, then the reasons, and then the remark.</summary>
-    public IEnumerable<string> Lines =>
-        Reasons.Prepend(Decisive?.Judgement?.Impact?.ToString()).Append(Remark).OfType<string>();
-
     /// <summary>Every run in a word, such as <c>inconclusive, passed</c>; null where there is only one.</summary>
     public string? Tries => Runs.Count > 1 ? string.Join(", ", Runs.Select(run => BatchOutcomes.Word(run.Outcome))) : null;
 }

@@ -42,7 +42,7 @@ internal static class JUnitReport
         if (run.Judgement is null)
         {
             var element = run.Outcome == BatchOutcome.Skipped ? Skipped : Error;
-            return [new("run", element, BatchOutcomes.Word(run.Outcome), summary.Sentence, summary.ToString())];
+            return [new("run", element, BatchOutcomes.Word(run.Outcome), summary.Sentence, Quote(summary))];
         }
 
         var cases = Cases(run.Judgement, summary);
@@ -66,7 +66,7 @@ internal static class JUnitReport
     }
 
     private static Case WithStory(Case test, RunSummary summary) =>
-        test with { Message = summary.Sentence, Text = $"{summary}\n\nIn full: {test.Text}" };
+        test with { Message = summary.Sentence, Text = $"{Quote(summary)}\n\nIn full: {test.Text}" };
 
     private static Case[] Unasked(Judgement judgement)
     {
@@ -83,7 +83,7 @@ internal static class JUnitReport
     private static Case[] Damage(Judgement judgement, RunSummary summary) => judgement switch
     {
         { ExpectedDamage: { } damage } => [WithStory(new("damage", Skipped, "damage", damage, damage), summary)],
-        { Outage: { } outage } => [new("damage", Skipped, "damage", outage, Lines(outage, judgement.OutageCause, null))],
+        { Outage: { } outage } => [new("damage", Skipped, "damage", outage, Quote(new RunSummary(outage, judgement.OutageCause, null)))],
         _ => [],
     };
 
@@ -97,15 +97,12 @@ internal static class JUnitReport
             _ => Error,
         };
         var statement = VerdictWords.Statement(finding);
-        var text = string.Join('\n', finding.Evidence.Select(Line).Prepend(Lines(statement, finding.Cause, finding.Remedy)));
+        var text = string.Join('\n', CheckList.Reasons(finding, int.MaxValue).Quote().Prepend(statement));
         return new(name, element, VerdictWords.Word(finding), statement, text) { Output = finding.Note };
     }
 
-    private static string Line(Evidence evidence) =>
-        $"{(evidence.At is { } at ? Durations.Moment(at) + "  " : "")}{evidence.Source}: {evidence.Text}";
-
-    private static string Lines(string sentence, string? why, string? remedy) =>
-        string.Join('\n', new[] { sentence, why is null ? null : $"Why: {why}", remedy is null ? null : $"Do: {remedy}" }.OfType<string>());
+    private static string Quote(RunSummary summary) =>
+        string.Join('\n', ResultDocument.Story(summary).List(ResultDocument.Timeline(summary.Timeline)).Quote());
 
     private static string Write(IReadOnlyList<Suite> suites)
     {

@@ -17,7 +17,7 @@ internal abstract record Block
     {
         public IEnumerable<(string Word, string Title, string Text)> Parts =>
             from part in new[] { (Word: "why", Title: "Why", Text: Cause), (Word: "do", Title: "What to do", Text: Remedy) }
-            where part.Text is not null
+            where !string.IsNullOrEmpty(part.Text)
             select (part.Word, part.Title, part.Text);
     }
 

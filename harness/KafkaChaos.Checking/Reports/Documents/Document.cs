@@ -22,8 +22,7 @@ internal sealed class Document
         Paragraph(lines.OfType<string>().Select(line => new Phrase(line, emphasis)));
 
     /// <summary>Why it happened, and what to do.</summary>
-    public Document Diagnosis(string? cause, string? remedy) =>
-        Add(new Block.Diagnosis(cause, remedy), (cause ?? remedy)?.Length ?? 0);
+    public Document Diagnosis(string? cause, string? remedy) => Add(new Block.Diagnosis(cause, remedy), $"{cause}{remedy}".Length);
 
     public Document List(params IEnumerable<ListItem> items)
     {

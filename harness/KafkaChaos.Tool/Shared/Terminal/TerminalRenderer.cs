@@ -27,7 +27,7 @@ internal sealed class TerminalRenderer
         renderer.Write(blocks.SkipLast(files), indent: 0);
         if (renderer._folded.Count > 0 || files > 0)
         {
-            renderer.WriteEnd(blocks.TakeLast(files), hasGap: blocks.Count > files);
+            renderer.WriteEnd(blocks.TakeLast(files), hasGap: blocks.SkipLast(files).LastOrDefault(IsShown) is not (null or Block.Paragraph));
         }
     }
 
@@ -40,6 +40,8 @@ internal sealed class TerminalRenderer
         Emphasis.Bad => new Style(Color.Red, decoration: Decoration.Bold),
         _ => Style.Plain,
     };
+
+    private static bool IsShown(Block block) => block is not Block.Details;
 
     private void WriteEnd(IEnumerable<Block> files, bool hasGap)
     {
@@ -66,7 +68,7 @@ internal sealed class TerminalRenderer
 
             // Only the top level has gaps, and what explains a block stays close to it.
             var isClose = previous is null or Block.Heading || block is Block.Diagnosis or Block.Code { KeepsMargin: true }
-                || (previous, block) is (Block.File, Block.File);
+                || (previous, block) is (Block.File or Block.Paragraph or Block.Diagnosis, Block.File);
             if (indent == 0 && (!isClose || (previous, block) is (Block.Heading, Block.Heading or Block.Table)))
             {
                 _console.WriteLine();

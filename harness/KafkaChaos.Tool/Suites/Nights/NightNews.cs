@@ -6,7 +6,7 @@ namespace KafkaChaos.Tool;
 internal static class NightNews
 {
     /// <param name="nights">Of one suite, the oldest first.</param>
-    /// <returns>A paragraph for each changed stall, for all other changes, and for each failure that is still open.</returns>
+    /// <returns>A paragraph for the changed outcomes, each changed stall, all other changes, and each open failure.</returns>
     public static List<string> Of(IReadOnlyList<Night> nights)
     {
         var scenarios = ScenarioNights.In(nights);
@@ -18,10 +18,29 @@ internal static class NightNews
             let night = scenario.OpenFailure!.Value
             select $"{scenario.Name} failed on {DayOf(nights[night])}, and hasn't passed since. {scenario.Runs[night]!.Reason}";
         string[] ofOthers = others.Count > 0 ? [LayoutFacts.Tell(others)] : [];
-        return [.. stalls.OrderBy(stall => stall.Trend).Select(stall => stall.Text), .. ofOthers, .. failures];
+        return [.. Outcomes(nights, scenarios), .. stalls.OrderBy(stall => stall.Trend).Select(stall => stall.Text), .. ofOthers, .. failures];
     }
 
     public static string DayOf(Night night) => night.Started.UtcDateTime.ToString("d MMM", CultureInfo.InvariantCulture);
+
+    // An old trouble is named, too, so that it doesn't pass for a new one.
+    private static IEnumerable<string> Outcomes(IReadOnlyList<Night> nights, List<ScenarioNights> scenarios)
+    {
+        var compared = scenarios.Where(scenario => scenario.Outcome > BatchOutcome.Skipped && scenario.RanBefore is not null);
+        var changed =
+            from scenario in compared
+            let before = scenario.Runs[scenario.RanBefore!.Value]!.Outcome
+            where before != scenario.Outcome
+            orderby scenario.Outcome descending
+            group scenario.Name by (scenario.Outcome, Before: before, Night: scenario.RanBefore!.Value) into alike
+            let now = $"{Names.Some([.. alike])} {BatchOutcomes.Told(alike.Key.Outcome, alike.Count())}"
+            select $"New: {now} ({DayOf(nights[alike.Key.Night])}: {BatchOutcomes.Word(alike.Key.Before)}).";
+        var repeated =
+            from scenario in compared
+            where scenario is { Outcome: >= BatchOutcome.Inconclusive, NightsInARow: > 1 }
+            select $"Not new: {scenario.Name} {BatchOutcomes.Told(scenario.Outcome, 1)}, {scenario.NightsInARow} nights in a row.";
+        return changed.Concat(repeated);
+    }
 
     // A scenario of the rotation would tell again what the others told days ago.
     private static List<string> ChangesOf(ScenarioNights scenario) =>

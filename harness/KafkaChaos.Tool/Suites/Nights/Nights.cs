@@ -1,4 +1,5 @@
 using System.Text.Json;
+using KafkaChaos.Checking;
 using KafkaChaos.Histories;
 
 namespace KafkaChaos.Tool;
@@ -50,8 +51,7 @@ internal sealed record Night(string Suite, DateTimeOffset Started, IReadOnlyList
 
     private static NightRun RunOf(BatchEntry entry, string folder)
     {
-        var told = entry.Reasons.Take(entry.Outcome == BatchOutcome.Known || entry.Decisive is { Judgement: null } ? 2 : 1);
-        var reason = entry.Outcome == BatchOutcome.Passed || entry.Reasons.Count == 0 ? null : string.Join(' ', told);
+        var reason = entry.Outcome == BatchOutcome.Passed || entry.Reasons.Count == 0 ? null : FactText.Sentences(entry.Reasons);
         var page = entry.Report is { } report
             ? Path.GetRelativePath(folder, report).Replace(Path.DirectorySeparatorChar, '/')
             : null;

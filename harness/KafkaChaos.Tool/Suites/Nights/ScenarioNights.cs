@@ -30,22 +30,14 @@ internal sealed record ScenarioNights(string Name, IReadOnlyList<NightRun?> Runs
 
     public int Troubles => Runs.Count(run => run is { Outcome: >= BatchOutcome.Inconclusive });
 
-    /// <summary>How new the last outcome is; empty if there was no night before.</summary>
-    public string Streak
-    {
-        get
-        {
-            var ran = Runs.Select(run => run?.Outcome).Where(outcome => outcome > BatchOutcome.Skipped).Reverse().ToList();
-            var inARow = ran.TakeWhile(outcome => outcome == ran[0]).Count();
-            return ran.Count(outcome => outcome == ran[0]) switch
-            {
-                _ when ran.Count == 1 => "",
-                1 => $"First time in {ran.Count} nights",
-                _ when inARow > 1 => $"{inARow} nights in a row",
-                var times => $"{times} times in {ran.Count} nights",
-            };
-        }
-    }
+    /// <summary>The index of the last night before this one in which it had its turn; null if there is none.</summary>
+    public int? RanBefore => (this with { Runs = [.. Runs.SkipLast(1)] }).LastNightWith(outcome => outcome > BatchOutcome.Skipped);
+
+    /// <summary>How many of its last turns came to the same as last night's.</summary>
+    public int NightsInARow => Runs.Reverse()
+        .Where(run => run?.Outcome > BatchOutcome.Skipped)
+        .TakeWhile(run => run!.Outcome == Outcome)
+        .Count();
 
     /// <param name="nights">Of one suite, the oldest first.</param>
     public static List<ScenarioNights> In(IReadOnlyList<Night> nights) =>

@@ -110,7 +110,7 @@ internal sealed class MoveBatchTests
         var messages = XDocument.Parse(JUnitReport.Of(result)).Descendants("failure").Select(failure => failure.Value);
         Assert.That(messages, Is.EqualTo(Enumerable.Repeat(table.Headline, failures)));
         Assert.That(GitHubReport.Annotations(result), Has.Exactly(failures).StartsWith("::error "));
-        Assert.That(BatchMarkdown.Of(result).Split('\n'), Has.Exactly(failures).EqualTo(Markdown.Text(table.Headline)));
+        Assert.That(GitHubReport.Summary(result).Split('\n'), Has.Exactly(failures).EqualTo(Markdown.Text(table.Headline)));
     }
 
     [TestCase(1, true), TestCase(2, false)]

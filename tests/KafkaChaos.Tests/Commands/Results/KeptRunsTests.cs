@@ -46,7 +46,7 @@ public sealed class KeptRunsTests
         ]));
 
         using var text = new StringWriter();
-        KeptRunsConsole.Write(StandardOutput.Plain(text), runs, _folder);
+        TerminalRenderer.Write(StandardOutput.Plain(text), KeptRunsDocument.Of(runs, _folder));
         var shown = text.ToString();
         Assert.That(runs.Where(run => !shown.Contains(run.Name, StringComparison.Ordinal)), Is.Empty);
         Assert.That(shown, Does.Contain("2026-12-21 06:28 UTC  passed  20261221T062829Z-old-format"));

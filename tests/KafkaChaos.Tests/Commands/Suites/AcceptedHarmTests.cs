@@ -200,11 +200,15 @@ public sealed class AcceptedHarmTests
         var kept = new BatchFolder(folder.FullName, Assert.Fail);
         kept.Keep(merged);
         await using var terminal = new StringWriter();
-        BatchConsole.Write(StandardOutput.Plain(terminal), merged, kept.Page);
-        string[] reports = [terminal.ToString(), BatchMarkdown.Of(merged), await File.ReadAllTextAsync(kept.Page)];
+        TerminalRenderer.Write(StandardOutput.Plain(terminal), new BatchDocument(merged).Whole(), isVerbose: true);
+        string[] reports = [terminal.ToString(), GitHubReport.Summary(merged), await File.ReadAllTextAsync(kept.Page)];
         folder.Delete(recursive: true);
 
         Assert.That(reports, Is.All.Contain("Accepted until 2999-01-01: the quorum stops without zone c").And.All.Contain("misnamed"));
+        Assert.That(
+            string.Join(' ', new BatchDocument(merged).Whole().Quote()),
+            Does.Contain("misnamed").And.Contain("different or worse").And.Not.Contain("Accepted until"),
+            "Only a line that needs nothing is folded.");
     }
 
     private static BatchPlan PlanOf(string scenarios, string arguments = "")

@@ -211,9 +211,9 @@ public sealed class LayoutSuiteTests
         BatchOutcome[] outcomes = [(BatchOutcome)first, BatchOutcome.Skipped, BatchOutcome.Skipped];
         var entries = outcomes.Select(outcome => new BatchEntry("row", [new(1, outcome, new("Why.", null, null), default, null)]));
 
-        var text = BatchMarkdown.Of(new BatchResult("suite", default, default, [.. entries], false));
+        var text = GitHubReport.Summary(new BatchResult("suite", default, default, [.. entries], false));
 
-        Assert.That(text.Split("| row |"), Has.Length.EqualTo(rows + 1));
+        Assert.That(text.Split(": row\n"), Has.Length.EqualTo(rows + 1));
         Assert.That(text.Contains("2 scenarios don't apply", StringComparison.Ordinal), Is.EqualTo(rows == 1));
     }
 

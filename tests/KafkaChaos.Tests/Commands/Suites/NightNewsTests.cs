@@ -48,7 +48,7 @@ internal sealed class NightNewsTests
         nights[1] = nights[1] with { Runs = [failed] };
         nights[8] = nights[8] with { Runs = [failed with { Outcome = nextTurn }] };
 
-        var page = WebUtility.HtmlDecode(SuitePage.Of(nights, _ => false));
+        var page = WebUtility.HtmlDecode(Shown.Page(nights, _ => false));
 
         Assert.That(page.Contains("disks failed on 2 Mar, and hasn't passed since. 5 were lost."), Is.EqualTo(stays));
         Assert.That(page, Does.Contain("<td class=\"ran\">9 Mar</td>").And.Contain("<title>1 Mar: 11 s</title>"));
@@ -63,11 +63,11 @@ internal sealed class NightNewsTests
             Merge(folder, day: 0, Run(11));
             var batch = Merge(folder, day: 1, Run(34, session: 30000));
             var (console, terminal) = Sample.Plain(200);
-            BatchConsole.Write(console, batch, "suite.html");
+            Shown.Batch(console, batch, "suite.html");
 
             const string Stall = "Writing stalls for 34 s";
             Assert.That($"{terminal}".TrimStart(), Does.StartWith($"crash: {Stall}"));
-            Assert.That(BatchMarkdown.Of(batch).Split('\n')[0], Does.Contain(Stall));
+            Assert.That(GitHubReport.Summary(batch).Split('\n')[0], Does.Contain(Stall));
             Assert.That(File.ReadAllText(Path.Combine(folder, "suite.html")), Does.Contain(Stall).And.Not.Contain("<kafka>"));
             Assert.That(ExitCode.Of(batch), Is.Zero);
             Assert.That(RepositoryFiles.In(folder).Sources, Is.Empty, "The next import must not take them for the team's files.");

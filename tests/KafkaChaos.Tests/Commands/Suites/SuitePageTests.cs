@@ -39,15 +39,15 @@ public sealed class SuitePageTests
     [Test]
     public void ThePageBeginsWithWhatIsNew()
     {
-        var page = SuitePage.Of(
+        var page = Shown.Page(
         [
             .. Enumerable.Range(0, 4).Select(day => NightOf(day, Of("steady", BatchOutcome.Passed, 100), Of("new", BatchOutcome.Passed, 100))),
             NightOf(4, Of("steady", BatchOutcome.Passed, 130), Of("new", BatchOutcome.Failed) with { Reason = "5 records <b>lost</b>.", Report = "x y/report.html" }),
         ], page => page == "x y/report.html");
         Assert.Multiple(() =>
         {
-            Assert.That(page, Does.Contain("<h1>1 of 2 scenarios failed.</h1>"));
-            Assert.That(page, Does.Contain("<p>5 records &lt;b&gt;lost&lt;/b&gt;.</p><span class=\"small soft\">First time in 5 nights</span>"));
+            Assert.That(page, Does.Match(@"New: new failed \(4 Dec: passed\)\.</p></div>\s<h1.*1 of 2 scenarios failed, 1 passed.</h1>"));
+            Assert.That(page, Does.Contain("<p>5 records &lt;b&gt;lost&lt;/b&gt;.</p>"));
             Assert.That(page, Does.Contain("<a href=\"x%20y/report.html\""));
             Assert.That(page.IndexOf(">new</th>", StringComparison.Ordinal), Is.LessThan(page.IndexOf(">steady</th>", StringComparison.Ordinal)).And.Positive);
             Assert.That(page, Does.Not.Contain("{{").And.Not.Contain("<script"));
@@ -56,7 +56,37 @@ public sealed class SuitePageTests
 
     [Test]
     public void APageThatIsGoneIsNoLink() =>
-        Assert.That(SuitePage.Of([NightOf(0, Of("a", BatchOutcome.Failed) with { Report = "gone/report.html" })], _ => false), Does.Not.Contain("<a "));
+        Assert.That(Shown.Page([NightOf(0, Of("a", BatchOutcome.Failed) with { Report = "gone/report.html" })], _ => false), Does.Not.Contain("<a "));
+
+    [TestCase(BatchOutcome.Passed, BatchOutcome.Passed, "Nothing is new since 1 Dec.")]
+    [TestCase(BatchOutcome.Failed, BatchOutcome.Passed, "New: a passed (1 Dec: failed).")]
+    [TestCase(BatchOutcome.Failed, BatchOutcome.Failed, "Not new: a failed, 2 nights in a row.")]
+    public void Page_AfterAnotherNight_SaysWhetherTheOutcomeIsNew(object before, object now, string news) => Assert.That(
+        Shown.Page([NightOf(0, Of("a", (BatchOutcome)before)), NightOf(1, Of("a", (BatchOutcome)now))], _ => false).Split("<h1")[0],
+        Does.Contain(news));
+
+    [Test]
+    public async Task Page_OfALoss_HasItsTopicCauseAndFixAboveWhatIsAccepted()
+    {
+        var judgement = await Outages.StoredOutages.JudgeAsync("others/zookeeper-network-flaps");
+        var batch = BatchOf(judgement) with { Accepted = ["Accepted: the quorum stops without site east (nightly.yaml:3)."] };
+
+        var page = System.Net.WebUtility.HtmlDecode(Shown.Page(batch));
+
+        string[] parts = ["Lost from pushes.", "sender", judgement.Summary!.Why!, judgement.Summary.Remedy!, "<details><summary>1 accepted"];
+        Assert.That(parts.Select(part => page.LastIndexOf(part, StringComparison.Ordinal)), Is.Ordered.And.All.Positive);
+    }
+
+    [Test]
+    public async Task Summary_OfARunWhoseBrokersExited_SaysThatTheyWereRestarted()
+    {
+        var judgement = await Outages.StoredOutages.JudgeAsync("broker-stops-after-zookeeper");
+
+        Assert.That(new BatchDocument(BatchOf(judgement)).Whole().Quote(), Has.One.Match("kafka-lab-1.* exited.*restarted"));
+    }
+
+    private static BatchResult BatchOf(KafkaChaos.Checking.Judgement judgement) =>
+        Reports.Sample.Batch(new BatchEntry("a", [new(1, BatchOutcome.Failed, judgement.Summary!, default, judgement)]));
 
     private static Night NightOf(int day, params NightRun[] runs) => new("scenarios", First.AddDays(day), runs);
 

@@ -19,21 +19,22 @@ public sealed class BatchReportTests
     public void TheSummaryBeginsWithTheWorst()
     {
         var (console, text) = Plain(100);
-        BatchConsole.Write(console, Batch, "runs/suite.html");
+        Shown.Batch(console, Batch, "runs/suite.html");
         Assert.That(Seen(text), Is.EqualTo(
             """
-
             1 of 4 scenarios failed, 1 got no result, 2 passed.
 
-              failed       loses  62 s
-                           5 records | were lost.
-                           runs/sample/report.html
-              not started  no-room
-                           No room.
-                           /: 1 MB
-                           Make room.
-              passed       passes  62 s
-              passed       doubtful  62 s  (inconclusive, passed)
+            FAILED  loses  62 s
+            5 records | were lost.
+            Report: runs/sample/report.html
+
+            NOT STARTED  no-room
+            No room.
+              why   /: 1 MB
+              do    Make room.
+
+              passed  passes  62 s
+              passed  doubtful  62 s  (inconclusive, passed)
 
             Report: runs/suite.html
 
@@ -41,10 +42,10 @@ public sealed class BatchReportTests
     }
 
     [Test]
-    public void GitHubGetsATableAndAnAnnotationForEachScenarioThatNeedsSomebody()
+    public void GitHubGetsASectionAndAnAnnotationForEachScenarioThatNeedsSomebody()
     {
-        Assert.That(BatchMarkdown.Of(Batch), Does.Contain("| loses | **failed** | 62 s | 5 records \\| were lost. |\n| no-room | **not started** |  | No room. /: 1 MB Make room. |\n"));
-        Assert.That(GitHubReport.Annotations(Batch), Is.EqualTo((string[])["::error title=loses%3A failed::5 records | were lost.", "::error title=no-room%3A not started::No room.%0A/: 1 MB%0AMake room."]));
+        Assert.That(GitHubReport.Summary(Batch), Does.Contain("## FAILED  loses  62 s\n\n5 records \\| were lost.\n"));
+        Assert.That(GitHubReport.Annotations(Batch), Is.EqualTo((string[])["::error title=loses%3A failed::5 records | were lost.", "::error title=no-room%3A not started::No room.%0Awhy: /: 1 MB%0Ado: Make room."]));
     }
 
     [Test]

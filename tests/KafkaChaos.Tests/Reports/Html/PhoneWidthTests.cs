@@ -25,7 +25,7 @@ internal sealed class PhoneWidthTests
         var slow = night.Runs[0] with { Metrics = [night.Runs[0].Metrics[0] with { Stall = TimeSpan.FromSeconds(118.2) }] };
         var all = Enumerable.Range(14, nights).Select(day => night with { Started = night.Started.AddDays(day), Runs = [slow] });
 
-        await using var page = await Browser.OpenAsync(SuitePage.Of([.. all], _ => false), Width);
+        await using var page = await Browser.OpenAsync(Shown.Page([.. all], _ => false), Width);
 
         await page.PictureAsync($"suite-{nights}-{Width}");
         Assert.That(await page.AskAsync<string[]>(Misplaced), Is.Empty);

@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using System.Text.RegularExpressions;
 using KafkaChaos.Planning;
 
 namespace KafkaChaos.Checking;
@@ -34,18 +35,8 @@ internal sealed record RunSummary(string Sentence, string? Why, string? Remedy)
     /// <summary>A verdict file of a format before 12 has no summary, so one is made of its findings.</summary>
     public static RunSummary Of(Judgement judgement) => judgement.Summary ?? new SummaryWriter(judgement).Write();
 
-    /// <summary>The whole story as lines of plain text.</summary>
-    public override string ToString()
-    {
-        string?[] lines =
-        [
-            Sentence,
-            Why is null ? null : $"Why: {Why}",
-            .. Timeline.Select(entry => $"  {entry}"),
-            Remedy is null ? null : $"Do: {Remedy}",
-        ];
-        return string.Join('\n', lines.OfType<string>());
-    }
+    /// <summary>Whether its sentences refer to a step by its number, from 1.</summary>
+    internal bool Names(int step) => Regex.IsMatch($"{Sentence} {Why} {Remedy}", $@"\b[Ss]teps? (\d+(, | and | to ))*{step}\b");
 }
 
 /// <summary>One event of the history, in a few words.</summary>

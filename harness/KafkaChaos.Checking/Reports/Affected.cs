@@ -1,0 +1,58 @@
+using KafkaChaos.Checking;
+using KafkaChaos.Model;
+using KafkaChaos.Planning;
+
+namespace KafkaChaos.Reports;
+
+/// <summary>Names the topics, clients and nodes that a summary only counts. A stored verdict has all that this needs.</summary>
+internal static class Affected
+{
+    /// <param name="judgement">Has the loss.</param>
+    /// <param name="told">What the reader has already.</param>
+    /// <returns>Null if nothing was lost, or each of its topics is named.</returns>
+    public static string? ByLoss(Judgement judgement, string told) =>
+        LostTopics(judgement) is var topics && topics.Exists(topic => !Brevity.Has(told, topic))
+            ? $"Lost from {Names.Some(topics)}."
+            : null;
+
+    /// <returns>Null if no check failed for a topic or a client, and none had an outage.</returns>
+    public static string? TopicsAndClients(Judgement judgement)
+    {
+        var failed = judgement.Findings.Where(finding => finding.Verdict == Verdict.Failed).ToList();
+        var outages = (judgement.Impact?.Stalls ?? []).Where(stall => stall is { IsDamage: true, Partition: not null }).ToList();
+        var partitions = failed.SelectMany(finding => finding.Partitions ?? []).Concat(outages.Select(stall => stall.Partition!));
+        var lost = LostTopics(judgement);
+        var clients = failed.SelectMany(finding => finding.Clients ?? []).Concat(outages.Select(stall => stall.Client));
+        var text = FactText.Sentences(
+            ByLoss(judgement, ""),
+            Listed(lost.Count == 0 ? "Topic" : "Other topic", TopicsOf(partitions).Except(lost)),
+            Listed("Client", clients));
+        return text.Length == 0 ? null : text;
+    }
+
+    /// <returns>Null unless KafkaChaos restarted a node that no step had ended.</returns>
+    public static string? ByRestarts(Judgement judgement)
+    {
+        var restarts = (judgement.Impact?.Interventions ?? [])
+            .Where(done => done is { Kind: InterventionKind.RestartAfterExit, IsWorkaround: false })
+            .ToList();
+        var nodes = restarts.SelectMany(done => done.Subjects).Distinct().ToList();
+        var exits = restarts.Sum(done => done.Exits.Count);
+        var times = exits > nodes.Count ? $" {exits} times" : "";
+        var sentence = nodes.Count == 0
+            ? null
+            : $"{Names.Some(nodes)} exited{times}, and KafkaChaos restarted {Plurals.Agree(nodes.Count, "it", "them")}. "
+                + "Without a supervisor, a node stays down.";
+        return (sentence ?? judgement.Workaround) is null ? null : FactText.Sentences(judgement.Workaround, sentence);
+    }
+
+    private static List<string> LostTopics(Judgement judgement) =>
+        TopicsOf(judgement.Findings.Where(finding => finding.Property == Lost.Property).SelectMany(lost => lost.Partitions ?? []));
+
+    private static List<string> TopicsOf(IEnumerable<string> partitions) =>
+        [.. partitions.Select(partition => partition.Split('/')[0]).Distinct()];
+
+    private static string? Listed(string noun, IEnumerable<string> names) => names.Distinct().ToList() is [_, ..] all
+        ? $"{Plurals.Noun(all.Count, noun)}: {Names.Some(all)}."
+        : null;
+}
