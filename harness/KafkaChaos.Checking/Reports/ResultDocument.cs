@@ -59,6 +59,7 @@ internal sealed class ResultDocument(Judgement judgement)
     private bool IsNeeded(TimelineEntry entry) => entry switch
     {
         { Rank: 0 } or { Rank: 1, Step: not null } => true,
+        { Rank: 1 } => judgement.Findings.Any(finding => finding.Property == Rebuild.Property),
         { Step: { } step } => _summary.Names(step + 1) && _summary.Timeline.First(first => first.Step == step) == entry,
         _ => false,
     };

@@ -105,14 +105,14 @@ public sealed class ResultConsoleTests
 
         var text = Printed(Judgement([.. findings]), width: 120);
 
-        Assert.That(text.Split("something"), Has.Length.AtMost(150), text);
+        Assert.That(text.Split("something"), Has.Length.AtMost(160), text);
         Assert.That(text.Split([' ', ',', '.', '\n']), Is.SupersetOf(checks.Except([SplitBrain.Property])));
     }
 
     [Test]
     public async Task Result_OfALossAndAnOutage_HasEachFigureOnceAndNamesTheTopic()
     {
-        var text = Printed(await Outages.StoredOutages.JudgeAsync("others/zookeeper-network-flaps"), width: 200);
+        var text = Printed(await Outages.StoredOutages.JudgeAsync("replays/zookeeper-network-flaps"), width: 200);
 
         Assert.That(text.Split("69 of 945"), Has.Length.EqualTo(2), text);
         Assert.That(text.Split("9.7 s"), Has.Length.EqualTo(2), text);

@@ -68,7 +68,7 @@ public sealed class SuitePageTests
     [Test]
     public async Task Page_OfALoss_HasItsTopicCauseAndFixAboveWhatIsAccepted()
     {
-        var judgement = await Outages.StoredOutages.JudgeAsync("others/zookeeper-network-flaps");
+        var judgement = await Outages.StoredOutages.JudgeAsync("replays/zookeeper-network-flaps");
         var batch = BatchOf(judgement) with { Accepted = ["Accepted: the quorum stops without site east (nightly.yaml:3)."] };
 
         var page = System.Net.WebUtility.HtmlDecode(Shown.Page(batch));
@@ -77,12 +77,13 @@ public sealed class SuitePageTests
         Assert.That(parts.Select(part => page.LastIndexOf(part, StringComparison.Ordinal)), Is.Ordered.And.All.Positive);
     }
 
-    [Test]
-    public async Task Summary_OfARunWhoseBrokersExited_SaysThatTheyWereRestarted()
+    [TestCase("broker-stops-after-zookeeper", "kafka-lab-1 exited 6 times.*started it again")]
+    [TestCase("others/rebuild-from-one-of-two", "broker02 exited.*(restarted it|started it again)")]
+    public async Task Summary_OfARunWhoseBrokersExited_SaysThatTheyWereRestarted(string run, string told)
     {
-        var judgement = await Outages.StoredOutages.JudgeAsync("broker-stops-after-zookeeper");
+        var judgement = await Outages.StoredOutages.JudgeAsync(run);
 
-        Assert.That(new BatchDocument(BatchOf(judgement)).Whole().Quote(), Has.One.Match("kafka-lab-1.* exited.*restarted"));
+        Assert.That(new BatchDocument(BatchOf(judgement)).Whole().Quote(), Has.One.Match(told));
     }
 
     private static BatchResult BatchOf(KafkaChaos.Checking.Judgement judgement) =>
