@@ -4,7 +4,7 @@ using KafkaChaos.Planning;
 
 namespace KafkaChaos.Reports;
 
-/// <summary>Names the topics, clients and nodes that a summary only counts. A stored verdict has all that this needs.</summary>
+/// <summary>Names the topics and clients that a summary only counts. A stored verdict has all that this needs.</summary>
 internal static class Affected
 {
     /// <param name="judgement">Has the loss.</param>
@@ -28,22 +28,6 @@ internal static class Affected
             Listed(lost.Count == 0 ? "Topic" : "Other topic", TopicsOf(partitions).Except(lost)),
             Listed("Client", clients));
         return text.Length == 0 ? null : text;
-    }
-
-    /// <returns>Null unless KafkaChaos restarted a node that no step had ended.</returns>
-    public static string? ByRestarts(Judgement judgement)
-    {
-        var restarts = (judgement.Impact?.Interventions ?? [])
-            .Where(done => done is { Kind: InterventionKind.RestartAfterExit, IsWorkaround: false })
-            .ToList();
-        var nodes = restarts.SelectMany(done => done.Subjects).Distinct().ToList();
-        var exits = restarts.Sum(done => done.Exits.Count);
-        var times = exits > nodes.Count ? $" {exits} times" : "";
-        var sentence = nodes.Count == 0
-            ? null
-            : $"{Names.Some(nodes)} exited{times}, and KafkaChaos restarted {Plurals.Agree(nodes.Count, "it", "them")}. "
-                + "Without a supervisor, a node stays down.";
-        return (sentence ?? judgement.Workaround) is null ? null : FactText.Sentences(judgement.Workaround, sentence);
     }
 
     private static List<string> LostTopics(Judgement judgement) =>

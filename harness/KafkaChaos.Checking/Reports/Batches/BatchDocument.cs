@@ -51,7 +51,7 @@ internal sealed class BatchDocument(BatchResult batch, Func<BatchEntry, string?>
         { Judgement: { } judgement, Summary: var summary } => ResultDocument.Story(
             summary,
             FactText.Sentences(Affected.TopicsAndClients(judgement), judgement.Impact?.Beside(summary.Sentence)),
-            Affected.ByRestarts(judgement)),
+            judgement.Workaround),
         { Summary: var summary } => ResultDocument.Story(summary),
     };
 
@@ -66,12 +66,9 @@ internal sealed class BatchDocument(BatchResult batch, Func<BatchEntry, string?>
     private ListItem Line(BatchEntry entry)
     {
         var (summary, judgement) = (entry.Decisive?.Summary, entry.Decisive?.Judgement);
-        var restarts = judgement is null ? null : Affected.ByRestarts(judgement);
-        var body = entry.Outcome switch
-        {
-            BatchOutcome.Passed => new Document().Paragraph(Phrase.Faint(judgement?.Impact?.ToString()), restarts, summary!.Remedy),
-            _ => Story(entry),
-        };
+        var body = entry.Outcome == BatchOutcome.Passed
+            ? new Document().Paragraph(Phrase.Faint(judgement?.Impact?.ToString()), judgement?.Workaround, summary!.Remedy)
+            : Story(entry);
         return new(new(NameOf(entry), Link: linkOf?.Invoke(entry)), Word(entry.Outcome), body.Paragraph(Phrase.Faint(entry.Remark)));
     }
 

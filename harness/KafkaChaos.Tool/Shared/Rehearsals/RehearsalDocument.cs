@@ -9,10 +9,7 @@ internal static class RehearsalDocument
     public static void Write(IAnsiConsole console, UpgradeTable table, BatchResult runs, string page)
     {
         console.WriteLine();
-        TerminalRenderer.Write(console, Of(table));
-        console.WriteLine();
-        BatchConsole.WriteEntries(console, runs);
-        StandardOutput.Line(console, $"Report: {SafeText.Line(page)}");
+        TerminalRenderer.Write(console, Of(table).Append(new BatchDocument(runs).Entries()).File("Report", page));
     }
 
     public static Document Of(UpgradeTable table)
