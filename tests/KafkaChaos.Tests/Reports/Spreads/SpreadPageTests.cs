@@ -32,7 +32,7 @@ internal sealed class SpreadPageTests
             "writes of 1 MB/s",
         ];
 
-        Assert.That(sentences.Where(sentence => !PageAndTerminal(BuiltInColumns()).All(shown => shown.Contains(sentence))), Is.Empty);
+        Assert.That(sentences.Where(sentence => !PageAndTerminal(BuiltInColumns()).All(shown => shown.Contains(sentence, StringComparison.Ordinal))), Is.Empty);
         Assert.That(Rows(BuiltInColumns()), Is.EqualTo((string[])
         [
             "zones a and b|1,157|until the site is back|6|192 GB a day|nothing",
