@@ -26,7 +26,7 @@ public sealed class HealthTests
         Assert.That(Reported(story).Findings.Single().Statement,
             Is.EqualTo("zookeeper-c-1 answered as the leader for 6.1 s while no quorum write succeeded."));
         Assert.That(story.Judge().Health.FalseHealth, Is.EqualTo(S(6.1)).Within(S(0.01)));
-        Assert.That(HealthSection.Of(Reported(story)), Does.Contain("answered as the leader for 6.1 s"));
+        Assert.That(RunSections.Health(Reported(story)).Quote(), Has.One.Contain("answered as the leader for 6.1 s"));
     }
 
     [Test]

@@ -121,7 +121,7 @@ public sealed class TeamTopicTests
         var story = StopPayments(WatchedStory.Of());
         story.Add(new TopicTruncated("<audit>", 0, S(19), S(45), 50, 0, 2) { At = S(46) });
         var page = RunPage.Of(new RecordedRun(story.Scenario, story.History, new Dictionary<string, string>()), story.Judge());
-        Assert.That(page, Does.Contain("""<th scope="row">payments</th><td>0, 2</td>""").And.Contain("""<th scope="row">&lt;audit&gt;</th>"""));
+        Assert.That(page, Does.Contain("""<th scope="row">payments</th><td data-title="Partitions">0, 2</td>""").And.Contain("""<th scope="row">&lt;audit&gt;</th>"""));
     }
 
     private static Story Expecting(Story story, Expectations expect)

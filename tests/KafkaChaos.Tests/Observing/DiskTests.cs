@@ -78,9 +78,9 @@ public sealed class DiskTests
             return story.History;
         }
 
-        var page = DiskTable.Of(With(At("kafka-a-1", 50, 0) with { Sync = TimeSpan.FromMilliseconds(2.44) }, At("zookeeper-a-1", 50, 0) with { Sync = TimeSpan.FromMilliseconds(31) }), Topology);
-        Assert.That(page, Does.Contain("kafka-a-1</th><td>2.4 ms</td><td></td>").And.Contain("zookeeper-a-1</th><td>31.0 ms</td><td>slower</td>"));
-        Assert.That(DiskTable.Of(With(), Topology), Is.Empty);
+        var page = RunSections.Disks(With(At("kafka-a-1", 50, 0) with { Sync = TimeSpan.FromMilliseconds(2.44) }, At("zookeeper-a-1", 50, 0) with { Sync = TimeSpan.FromMilliseconds(31) }), Topology);
+        Assert.That(page.Unfolded().Quote(), Is.SupersetOf(["kafka-a-1  2.4 ms  ", "zookeeper-a-1  31.0 ms  slower"]));
+        Assert.That(RunSections.Disks(With(), Topology).Blocks, Is.Empty);
     }
 
     private static DiskMeasured At(string node, int second, long used) => new(node, used, 50_000_000_000) { At = TimeSpan.FromSeconds(second) };

@@ -18,9 +18,10 @@ public sealed class AlertReportTests
     [Test]
     public void ThePageHasARowForEachAlertAndAColumnForEachFault()
     {
-        var table = AlertTable.Of(Judgement);
-        Assert.That(table, Does.Contain("<th scope=\"row\">NodeDown</th><td>after 2.0 s</td>").And.Contain("silent: it waits for 60 s").And.Contain("<li><b>Renamed</b>: Nothing makes &lt;a&gt;.</li>"));
-        Assert.That(AlertTable.Of(Judgement with { Findings = [] }), Is.Empty);
+        var table = string.Join('\n', RunSections.Alerts(Judgement).Quote());
+        Assert.That(table, Does.Contain("NodeDown  after 2.0 s").And.Contain("silent: it waits for 60 s"));
+        Assert.That(table, Does.Contain("Renamed  Nothing makes <a>."));
+        Assert.That(RunSections.Alerts(Judgement with { Findings = [] }).Blocks, Is.Empty);
     }
 
     [Test]

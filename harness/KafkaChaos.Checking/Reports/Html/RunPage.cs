@@ -24,6 +24,7 @@ internal static class RunPage
         var started = trial.History.Of<RunStarted>().FirstOrDefault();
         var open = judgement.Findings.Where(finding => finding.Verdict != Verdict.Passed).OrderByDescending(finding => finding.Verdict).ToList();
         var passed = judgement.Findings.Where(finding => finding.HasPassed).ToList();
+        var html = new HtmlRenderer(Html.Sentence);
         return PageTemplate.Fill(typeof(RunPage), "report", new Dictionary<string, string>
         {
             ["title"] = Html.Text($"{Html.Word(judgement)}: {judgement.Scenario}"),
@@ -35,7 +36,7 @@ internal static class RunPage
             ["question"] = Html.Text(judgement.Question),
             ["sentence"] = SummaryHtml.Heading(summary),
             ["unknown"] = string.Concat(UnknownPlaces.Of(run.Scenario.Topology).Select(sentence => $"<p>{Html.Text(sentence)}</p>")),
-            ["answers"] = SummaryHtml.Answers(summary),
+            ["answers"] = SummaryHtml.Answers(summary, html),
             ["findings-title"] = open.Count > 0 ? $"{open.Count} of {judgement.Findings.Count} checks did not pass" : SummaryWriter.AllPassed(judgement),
             ["open-findings"] = FindingHtml.Open(open),
             ["skipped-findings"] = FindingHtml.Skipped(judgement),
@@ -43,17 +44,15 @@ internal static class RunPage
             ["passed-summary"] = $"{passed.Count} {(passed.Count == 1 ? "check" : "checks")} passed",
             ["passed-findings"] = string.Concat(passed.Select(FindingHtml.Held)),
             ["numbers"] = SummaryHtml.Numbers(summary, judgement.Impact),
-            ["impact"] = ServiceTimeline.Of(trial) + ImpactSection.Of(judgement.Impact),
-            ["health"] = HealthSection.Of(judgement),
-            ["topics"] = TopicTable.Of(run.History),
-            ["alerts"] = AlertTable.Of(judgement),
+            ["impact"] = html.Of(RunSections.Service(trial).Append(RunSections.FaultsAndStalls(judgement.Impact))),
+            ["watched"] = html.Of(RunSections.Health(judgement).Append(RunSections.Topics(run.History)).Append(RunSections.Alerts(judgement))),
             ["predictions"] = PredictionTable.Of(trial, judgement),
-            ["disks"] = DiskTable.Of(run.History, run.Scenario.Topology),
+            ["disks"] = html.Of(RunSections.Disks(run.History, run.Scenario.Topology)),
             ["command"] = Html.Text(run.Environment.GetValueOrDefault("command") is { Length: > 0 } command ? command : Command(judgement)),
             ["facts"] = string.Concat(Facts(run, judgement, started).Select(fact => $"<dt>{Html.Text(fact.Name)}</dt><dd>{Html.Text(fact.Value)}</dd>")),
             ["story"] = string.Concat(StoryLines.Of(data, trial).Select(line => $"""<li data-at="{line.At}">{Html.Moment(line.At)}<span>{Html.Text(line.Text)}</span></li>""")),
             ["data"] = JsonSerializer.Serialize(data, Options),
-        }, PageTemplate.SitesStyle);
+        }, PageTemplate.SitesStyle, PageTemplate.Read("document.css"));
     }
 
     // Of a run that no command began, or an older version. A scenario whose topology is a file of its own is found by its name alone.

@@ -13,21 +13,15 @@ internal static class SummaryHtml
             ? $"<p>{Html.Text(text)}</p>"
             : "";
 
-    public static string Answers(RunSummary summary)
+    public static string Answers(RunSummary summary, HtmlRenderer html)
     {
         var events = string.Concat(summary.Timeline.Select(entry =>
             $"<li>{Html.Moment(FaultBands.Milliseconds(entry.At))}<span>{Html.Text(entry.Text)}</span></li>"));
-        var why = summary.Why is { } cause ? $"<h2>Why</h2><p>{Html.Sentence(cause)}</p>" : "";
-        var advice = summary.Remedy is { } remedy ? $"<h2>What to do</h2><p>{WithCommands(Html.Sentence(remedy))}</p>" : "";
+        var diagnosis = html.Of(new Document().Diagnosis(summary.Why, summary.Remedy));
         return summary.Why is null && summary.Remedy is null
             ? ""
-            : $"""<section>{why}{advice}</section><section><ol class="events" aria-label="What led to it">{events}</ol></section>""";
+            : $"""<section>{diagnosis}</section><section><ol class="events" aria-label="What led to it">{events}</ol></section>""";
     }
-
-    // A terminal sets a command apart with backticks.
-    private static string WithCommands(string html) => html.Split('`') is [var before, var command, var after]
-        ? $"{before}<code>{command}</code>{after}"
-        : html;
 
     // A heading is one sentence, unless that is as short as "Nothing was lost", which doesn't say what failed.
     private static string[] Parts(RunSummary summary)

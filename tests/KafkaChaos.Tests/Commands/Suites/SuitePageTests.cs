@@ -73,8 +73,8 @@ public sealed class SuitePageTests
 
         var page = System.Net.WebUtility.HtmlDecode(Shown.Page(batch));
 
-        string[] parts = ["Lost from pushes.", "sender", judgement.Summary!.Why!, judgement.Summary.Remedy!, "<details><summary>1 accepted"];
-        Assert.That(parts.Select(part => page.LastIndexOf(part, StringComparison.Ordinal)), Is.Ordered.And.All.Positive);
+        string[] parts = ["Lost from pushes.", "Client", judgement.Summary!.Why!, judgement.Summary.Remedy!, "<details><summary>1 accepted"];
+        Assert.That(parts.Select(part => page.IndexOf(part, StringComparison.Ordinal)), Is.Ordered.And.All.Positive);
     }
 
     [TestCase("broker-stops-after-zookeeper", "kafka-lab-1 exited 6 times.*started it again")]
