@@ -8,7 +8,7 @@ namespace KafkaChaos.Tool;
 /// <param name="ownFormats">Further formats, which the command writes itself.</param>
 internal sealed class ResultOptions(params string[] ownFormats)
 {
-    private readonly Option<bool> _verbose = new("--verbose", "-v") { Description = "Show every check with its evidence." };
+    private readonly Option<bool> _verbose = new("--verbose", "-v") { Description = "Show all of the progress, and every check." };
     private readonly Option<bool> _quiet =
         new("--quiet", "-q") { Description = "Show only the verdict, and the damage of a pass." };
 

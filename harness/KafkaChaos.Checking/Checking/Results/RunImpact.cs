@@ -93,7 +93,7 @@ public sealed record RunImpact
     {
         if (Service is not null)
         {
-            return AcknowledgedRecords == 0 ? $"{Service}" : $"{Service} {DescribeLoad(told)}";
+            return FactText.Sentences(Service.Beside(told), AcknowledgedRecords == 0 ? null : DescribeLoad(told));
         }
 
         if (AreStallsIntended)

@@ -48,7 +48,10 @@ public sealed record ServiceResult(string Name)
     public TimeSpan? SlowestAnswer { get; init; }
 
     /// <summary>The main numbers in one line.</summary>
-    public override string ToString()
+    public override string ToString() => Beside(null);
+
+    /// <summary>The same without the numbers that a sentence has told.</summary>
+    internal string Beside(string? told)
     {
         var lost = Lost is { } count ? $"{Count(count)} of {Count(Accepted)}" : "unknown";
         (string Word, long? Inputs)[] others =
@@ -56,10 +59,13 @@ public sealed record ServiceResult(string Name)
             ("stuck", Stuck), ("late", Late), ("duplicated", Duplicated), ("refused", Refused - Unanswered),
             ("unanswered", Unanswered), ("only in other outputs", Diverted),
         ];
-        var rest = string.Concat(
-            others.Where(other => other.Inputs > 0).Select(other => $", {other.Word}: {Count(other.Inputs!.Value)}"));
-        var wait = $" Longest stall: {Seconds(LongestWait)}. Own stall: {Seconds(OwnPause)}.";
-        return $"Inputs of {Name} lost: {lost}{rest}.{(Accepted > 0 ? wait : "")}";
+        var fates = others.Where(other => other.Inputs > 0).Select(other => $"{other.Word}: {Count(other.Inputs!.Value)}");
+        var isLossTold = Lost > 0 && Brevity.Has(told ?? "", $"{lost} accepted");
+        var counts = string.Join(", ", isLossTold ? fates : fates.Prepend($"lost: {lost}"));
+        return FactText.Sentences(
+            counts.Length == 0 ? null : $"Inputs of {Name} {counts}.",
+            Accepted == 0 || Brevity.Has(told ?? "", Seconds(LongestWait)) ? null : $"Longest stall: {Seconds(LongestWait)}.",
+            Accepted == 0 ? null : $"Own stall: {Seconds(OwnPause)}.");
     }
 
     /// <returns>Null without a service.</returns>
