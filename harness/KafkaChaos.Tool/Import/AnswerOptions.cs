@@ -7,7 +7,7 @@ namespace KafkaChaos.Tool;
 internal sealed class AnswerOptions
 {
     private readonly Option<string[]> _sameSite =
-        Several("--same-site", "Zones that share a site, such as a,b, or east=a,b with its name. Repeat it for each site. With none, each zone is its own site.", "zones or none");
+        Several("--same-site", "Zones that share a site, such as a,b or east=a,b. Repeat it for each site. With none, no zones do.", "zones or none");
 
     private readonly Option<string[]> _zones =
         Several("--zones", "Zones for the nodes that have none, such as a,b,c or kafka-1=a.", "zones or node=zone");

@@ -72,7 +72,8 @@ internal sealed class NodeLogs
             found.ForEach(take);
         }
 
-        await File.WriteAllTextAsync(Path.Combine(folder, LogSummary.FileName), _recorder.Secrets.Hide($"{summary}{forecast}"), token);
+        var text = PlaceNames.Translate(_recorder.Secrets.Hide($"{summary}{forecast}"), _topology.Nodes);
+        await File.WriteAllTextAsync(Path.Combine(folder, LogSummary.FileName), text, token);
     }
 
     /// <returns>Null if the line shows no event.</returns>

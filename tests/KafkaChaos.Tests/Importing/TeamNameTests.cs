@@ -5,6 +5,8 @@ using KafkaChaos.Model;
 using KafkaChaos.Planning;
 using KafkaChaos.Runs;
 using KafkaChaos.Scenarios;
+using KafkaChaos.Tool;
+using KafkaChaos.Tool.Explain;
 using NUnit.Framework;
 
 namespace KafkaChaos.Tests.Importing;
@@ -148,6 +150,35 @@ internal sealed class TeamNameTests
 
         Assert.That(smaller.Problems, Is.Empty);
         Assert.That(smaller.Required.Topology.Nodes.Select(node => node.Name), Is.EqualTo(copy.Nodes.Select(node => node.Name)));
+    }
+
+    [Test]
+    public void Move_ToAnotherHostInTheSamePlace_RehearsesItUnderAHostNameOfOurs()
+    {
+        var today = LayoutOf(Named + "deployment: { nodes: { team-k3: { host: team-k3.example.test } } }");
+        var wanted = LayoutOf(Named.Replace("team-k3", "192.0.2.9", StringComparison.Ordinal) + "deployment: { nodes: { 192.0.2.9: { host: 192.0.2.9 } } }");
+
+        var layout = MoveLayout.Of(today, wanted, new(today.Read(), wanted.Read()));
+        var both = Read(YamlText.Of(layout), "kill: { node: team-k1 }").Required.Topology;
+
+        Assert.That(
+            both.Brokers.Where(broker => broker.Zone == "ap-2c").Select(broker => (broker.Name, broker.HostName, broker.IsSpare)),
+            Is.EqualTo([("team-k3", "kafka-ap-2c-1", false), ("192.0.2.9", "kafka-ap-2c-1-new", true)]));
+
+        static Layout LayoutOf(string text) => Layout.Read(new SourceFile("layout.yaml", text), out _)!;
+    }
+
+    [Test]
+    public void Edit_ThatMovesANode_KeepsItsNameAndTheStepsThatMeanIt()
+    {
+        var read = Read(Named, "kill: { node: kafka-ap-2a-1 }");
+        var before = read.Required.Topology;
+        var after = before with { Nodes = [.. before.Nodes.Select(node => node.Name == "team-k1" ? node with { Zone = "ap-2c" } : node)] };
+
+        var edited = ScenarioVariant.Read(read, "moved", root => new TopologyEdit(before, after).Apply((YamlMap)root)).Required;
+
+        Assert.That(edited.Topology.Nodes.Select(node => (node.Name, node.Zone)), Is.EquivalentTo(after.Nodes.Select(node => (node.Name, node.Zone))));
+        Assert.That(((Target.Nodes)edited.Steps[0].Target!).Names, Is.EqualTo(["team-k1"]));
     }
 
     [TestCase($"{Region}2a,{Region}2b", "2a-2b")]

@@ -38,7 +38,7 @@ public sealed class BrokenScenarioTests
     private static readonly Dictionary<string, string> Settings = new() { ["default.replication.factor"] = "3", ["min.insync.replicas"] = "1", ["zookeeper.connect"] = "zk-1:2181" };
 
     [Test]
-    public void NodesKeepTheirNamesAndOthersGetTheirIds()
+    public void NodesKeepTheirNamesAndOthersGetTheirHosts()
     {
         var read = Read(Text);
         Assert.That(read.Problems, Is.Empty);
@@ -46,7 +46,7 @@ public sealed class BrokenScenarioTests
         var topology = final.Required.Topology;
         Assert.That(topology.Nodes.Select(node => (node.Name, node.Kind, node.Zone)), Is.EquivalentTo(new[]
         {
-            ("staging-1", NodeKind.Kafka, "a"), ("zk-1", NodeKind.ZooKeeper, "a"), ("staging-2", NodeKind.Kafka, "b"), ("kafka-3", NodeKind.Kafka, "all"),
+            ("staging-1", NodeKind.Kafka, "a"), ("zk-1", NodeKind.ZooKeeper, "a"), ("staging-2", NodeKind.Kafka, "b"), ("staging-3", NodeKind.Kafka, "all"),
         }));
         Assert.That(topology.Brokers.Select(broker => broker.Id), Is.EquivalentTo((int[])[1, 2, 3]));
         Assert.That((topology.Topics.Single().Name, topology.Topics.Single().Replication), Is.EqualTo(("kafkachaos-1", 2)));
@@ -71,7 +71,7 @@ public sealed class BrokenScenarioTests
     public void AStepThatMayHitAnotherNodeIsRefusedBeforeAnyIsTaken()
     {
         var final = Final(Read(Text), Cluster((1, "staging-1"), (2, "staging-2"), (3, "staging-3")));
-        Assert.That(DamagePlan.Of(final.Required, Rules(null)).Objections, Is.EqualTo((string[])["step 3: kafka-3 isn't listed under nodes, so KafkaChaos doesn't touch it"]));
+        Assert.That(DamagePlan.Of(final.Required, Rules(null)).Objections, Is.EqualTo((string[])["step 3: staging-3 isn't listed under nodes, so KafkaChaos doesn't touch it"]));
     }
 
     [Test]

@@ -85,7 +85,7 @@ public sealed class PreparationTests
     {
         var file = WatchFileTests.Read("cluster: { bootstrap: k1:9092, nodes: { k1: { zone: a, id: 1 } }, compose: shop }");
         var topology = WatchedScenario.Of(file, Cluster(), "staging", "kafkachaos-0").Required.Topology;
-        Assert.That(topology.Nodes.Select(node => node.Name), Is.EqualTo((string[])["kafka-1", "kafka-2", "kafka-3"]));
+        Assert.That(topology.Nodes.Select(node => node.Name), Is.EqualTo((string[])["k1", "k2", "k3"]));
     }
 
     [TestCase("AWS_MSK_IAM")]

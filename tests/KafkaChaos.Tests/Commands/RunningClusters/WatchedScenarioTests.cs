@@ -24,10 +24,10 @@ public sealed class WatchedScenarioTests
     {
         var read = Of(Plain, Cluster(Settings, (0, "a"), (1, "a"), (7, "b")));
         var topology = read.Scenario!.Topology;
-        Assert.That(topology.Brokers.Select(broker => (broker.Id, broker.Name, broker.Zone)), Is.EqualTo(new[] { (0, "kafka-0", "a"), (1, "kafka-1", "a"), (7, "kafka-7", "b") }));
+        Assert.That(topology.Brokers.Select(broker => (broker.Id, broker.Name, broker.Zone)), Is.EqualTo(new[] { (0, "k0", "a"), (1, "k1", "a"), (7, "k7", "b") }));
         var topic = topology.Topics.Single();
         Assert.That((topic.Replication, topic.MinInsyncReplicas), Is.EqualTo((2, 2)), "as the cluster's own settings say");
-        Assert.That(topic.Placement!.Select(row => row[0]), Is.EquivalentTo((string[])["kafka-0", "kafka-1", "kafka-7"]));
+        Assert.That(topic.Placement!.Select(row => row[0]), Is.EquivalentTo((string[])["k0", "k1", "k7"]));
         Assert.That(topic.Placement!.Select(row => row.Select(name => topology.NodeNamed(name).Zone).Distinct().Count()), Is.All.EqualTo(2), "in both racks");
         Assert.That(topology.Kafka!.Settings["broker.session.timeout.ms"], Is.EqualTo("6000"));
         Assert.That(read.Text, Does.Not.Contain("hunter2"));
