@@ -65,6 +65,19 @@ internal sealed class RunbookShellTests
         Assert.That((code, output.Trim()), Is.EqualTo((127, "no-such-ls: command not found")));
     }
 
+    [Test]
+    public async Task Restart_OfBrokers_TakesTheControllerLast_AndNeedsToKnowIt()
+    {
+        await using var cluster = new PaperCluster();
+        var brokers = cluster.AllNodes.Where(node => node.Node.IsBroker).ToList();
+        var restart = new Instruction.Restart("Restart.", []) { Controller = new("Find.", NodeKind.Kafka) { Lines = ["find"] } };
+
+        var order = RunbookOperator.OrderOf(restart, brokers, [$"{brokers[0].Node.Id}"]);
+
+        Assert.That(order, Has.Exactly(brokers.Count).Items.And.EqualTo(brokers.Skip(1).Append(brokers[0])).And.Not.EqualTo(brokers));
+        Assert.That(() => RunbookOperator.OrderOf(restart, brokers, []), Throws.TypeOf<FaultException>());
+    }
+
     private static async Task<ShellOutput> RunAsync(PaperNode.CommandEnd end)
     {
         await using var cluster = new PaperCluster();

@@ -55,6 +55,17 @@ internal sealed class RunbookOperator(MemberWork work, MemberStep step, RunbookP
         }
     }
 
+    /// <param name="restart">As it is printed.</param>
+    /// <param name="nodes">Its nodes.</param>
+    /// <param name="found">The output of its command that finds the leader or the controller, who goes last.</param>
+    public static IEnumerable<INode> OrderOf(Instruction.Restart restart, IEnumerable<INode> nodes, IReadOnlyList<string> found) =>
+        (restart.Controller, found) switch
+        {
+            (null, _) => nodes.Index().OrderBy(node => found.ElementAtOrDefault(node.Index) == "Mode: leader").Select(node => node.Item),
+            (_, [var id]) => nodes.OrderBy(node => $"{node.Node.Id}" == id),
+            var (finder, _) => throw new FaultException($"{finder.Lines[0]} printed no controller"),
+        };
+
     private static async Task EachAsync<T>(IEnumerable<T> items, Func<T, Task> action)
     {
         foreach (var item in items)
@@ -129,12 +140,7 @@ internal sealed class RunbookOperator(MemberWork work, MemberStep step, RunbookP
     {
         var finder = restart.Modes ?? restart.Controller;
         var found = finder is null ? [] : await RunAsync(Workstation(finder.Tools), finder);
-        if (restart.Controller is not null && found.Count != 1)
-        {
-            throw new FaultException($"in {part.Title}, {finder!.Lines[0]} printed no controller");
-        }
-
-        foreach (var (_, node) in nodes.Index().OrderBy(node => GoesLast(node.Item, node.Index)))
+        foreach (var node in OrderOf(restart, nodes, found))
         {
             var (began, software) = (work.Recorder.Now, node.Software);
             await work.StopAsync(step, [node]);
@@ -149,9 +155,6 @@ internal sealed class RunbookOperator(MemberWork work, MemberStep step, RunbookP
         }
 
         await FollowAsync(restart.Election is { } election ? [election] : []);
-
-        bool GoesLast(INode node, int index) =>
-            restart.Modes is null ? found.Contains($"{node.Node.Id}") : found.ElementAtOrDefault(index) == "Mode: leader";
     }
 
     // The run's own wait for a node goes on beside the printed ones. Before them, it would hide that they are too weak.

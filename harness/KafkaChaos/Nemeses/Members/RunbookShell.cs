@@ -41,10 +41,10 @@ internal sealed class RunbookShell(ICluster cluster, long throttle, string? clus
           "${java[@]}" "$(<"$found")" "${@:3}"
         }
         zkCli.sh() { "${java[@]}" org.apache.zookeeper.ZooKeeperMain "$@"; }
-        zookeeper-shell.sh() {
-          local java=("${java[@]}" $KAFKA_OPTS) main=org.apache.zookeeper.ZooKeeperMain
+        zookeeper-shell.sh() (
+          java+=($KAFKA_OPTS) main=org.apache.zookeeper.ZooKeeperMain
           apache zookeeper-shell.sh "${main}WithTlsSupportForKafka $main" -server "$@"
-        }
+        )
         nc() { timeout "$2" bash -c 'exec 3<>"/dev/tcp/$0/$1" && cat >&3 && cat <&3' "$3" "$4" || [ $? = 1 ]; }
         """;
 
