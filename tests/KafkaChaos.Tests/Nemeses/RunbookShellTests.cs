@@ -69,7 +69,7 @@ internal sealed class RunbookShellTests
     public async Task Restart_OfBrokers_TakesTheControllerLast_AndNeedsToKnowIt()
     {
         await using var cluster = new PaperCluster();
-        var brokers = cluster.AllNodes.Where(node => node.Node.IsBroker).ToList();
+        var brokers = cluster.Nodes.Where(node => node.Node.IsBroker).ToList();
         var restart = new Instruction.Restart("Restart.", []) { Controller = new("Find.", NodeKind.Kafka) { Lines = ["find"] } };
 
         var order = RunbookOperator.OrderOf(restart, brokers, [$"{brokers[0].Node.Id}"]);

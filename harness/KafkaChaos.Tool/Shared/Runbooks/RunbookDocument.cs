@@ -87,7 +87,7 @@ internal sealed class RunbookDocument
     private static string KeyOf(Instruction instruction) => string.Join(
         '\n',
         instruction.WithAllParts().SelectMany(part => part is Instruction.Shell command
-            ? [.. command.Lines, .. command.Prints ?? [], command.Otherwise]
+            ? [.. command.Lines, .. command.Prints ?? [], command.Otherwise ?? ""]
             : new[] { part.GetType().Name }));
 
     private static (string? Ending, IEnumerable<string> Code) CodeOf(Instruction instruction) => instruction switch
