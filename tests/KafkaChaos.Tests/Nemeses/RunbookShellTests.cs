@@ -74,7 +74,7 @@ internal sealed class RunbookShellTests
 
         var order = RunbookOperator.OrderOf(restart, brokers, [$"{brokers[0].Node.Id}"]);
 
-        Assert.That(order, Has.Exactly(brokers.Count).Items.And.EqualTo(brokers.Skip(1).Append(brokers[0])).And.Not.EqualTo(brokers));
+        Assert.That(order, Is.EqualTo(brokers.Skip(1).Append(brokers[0])).And.Not.EqualTo(brokers));
         Assert.That(() => RunbookOperator.OrderOf(restart, brokers, []), Throws.TypeOf<FaultException>());
     }
 

@@ -69,7 +69,7 @@ internal sealed class UpgradePageTests
 
         Assert.That(Sample.Seen(text).Trim(), Does.StartWith("This doesn't tell").And.Match("passed +whole-way"));
         Assert.That(Sample.Seen(text).Split('\n'), Has.One.StartsWith("Report:").And.None.Contains("scenario passed"));
-        Assert.That(GitHubReport.Summary(result), Does.StartWith("### The rehearsal is incomplete.").And.Contain("did not run"));
+        Assert.That(GitHubReport.Summary(result), Does.StartWith("# The rehearsal is incomplete.").And.Contain("did not run"));
         Assert.That(ExitCode.Of(result), Is.EqualTo(ExitCode.Inconclusive));
     }
 
