@@ -35,7 +35,8 @@ internal static class PlanBenchmark
                 for (var repetition = 0; repetition < Repetitions; repetition++)
                 {
                     var watch = Stopwatch.StartNew();
-                    _ = PlanMarkdown.Of(Plans.Of("bench", topology, Acks.All, new PlanScope(Pairs: true, Transient: false)));
+                    var plan = Plans.Of("bench", topology, Acks.All, new PlanScope(Pairs: true, Transient: false));
+                    _ = MarkdownRenderer.Of(new PlanDocument(plan, topology).Of(isBrief: false));
                     times.Add(watch.Elapsed.TotalMilliseconds);
                 }
 

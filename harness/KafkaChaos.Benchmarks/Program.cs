@@ -10,8 +10,6 @@ var plan = new Command("plan", "Time and memory of a plan of every pair, against
 plan.SetAction(_ => PlanBenchmark.Run());
 var folder = new Command("folder", "Time and memory of the import of a folder with 20,000 unrelated files, and beside large JSON.");
 folder.SetAction(_ => FolderBenchmark.Run());
-var advise = new Command("advise", "The exhaustive search for placements against its size.");
-advise.SetAction(_ => AdviseBenchmark.Run());
 var rounds = Counts.Option("--rounds", "How many times.", 10);
 var faults = new Command("faults", "Skew of a kill of six containers: by the agent, by parallel API calls, by docker kill.") { rounds };
 faults.SetAction((parsed, token) => FaultsBenchmark.RunAsync(parsed.GetValue(rounds), token));
@@ -74,6 +72,6 @@ if (args is [ServiceBenchmark.RelayCommand, var bootstrap])
 
 var all = new RootCommand("Measure KafkaChaos side by side with what it is compared to.")
 {
-    start, up, service, plan, folder, advise, faults, latency, power, load, check, signals, partitions, defects,
+    start, up, service, plan, folder, faults, latency, power, load, check, signals, partitions, defects,
 };
 return await Guarded.InvokeAsync(all, args);

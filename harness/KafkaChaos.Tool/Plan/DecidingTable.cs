@@ -5,33 +5,22 @@ namespace KafkaChaos.Tool;
 /// <param name="origins">What the import knows of each value.</param>
 internal sealed class DecidingTable(Topology topology, IReadOnlyDictionary<Deciding, ValueOrigin> origins)
 {
-    private const int MostWidth = 48;
-
     private readonly Deciding _unknown = topology.UnknownValues;
-
-    public IReadOnlyList<(string Name, string Value, string Source)> Rows =>
-    [
-        .. from named in DecidingNames.All
-           let value = ValueOf(named.Value)
-           where value is not null
-           select (named.Name, value, SourceOf(named.Value)),
-    ];
 
     /// <summary>The nodes whose zones are assumed, if those of the others are known.</summary>
     public IReadOnlyList<string> WithoutZone => origins.GetValueOrDefault(Deciding.Zones)?.OpenFor ?? [];
 
-    /// <summary>The rows with their columns aligned. They are never wrapped, so that a path can be copied.</summary>
-    public IEnumerable<string> Lines()
-    {
-        var rows = Rows;
-        var names = rows.Max(row => row.Name.Length);
-        var values = Math.Min(MostWidth, rows.Max(row => row.Value.Length));
-        return rows.Select(row => $"  {row.Name.PadRight(names)}  {row.Value.PadRight(values)}  {row.Source}");
-    }
+    public Document All() => Of(_ => true);
 
-    public string AsMarkdown() => string.Concat(Rows
-        .Select(row => $"| {row.Name} | {Markdown.Text(row.Value)} | {Markdown.Text(row.Source)} |\n")
-        .Prepend("\n## Deciding values\n\n| what | value | source |\n|---|---|---|\n"));
+    /// <summary>Those that are unknown, or that the import had to choose or to explain.</summary>
+    public Document Open() => Of(value => _unknown.HasAny(value) || origins.GetValueOrDefault(value)?.Note is not null);
+
+    private Document Of(Func<Deciding, bool> isShown) => new Document().Table(
+        ["what", "value", "source"],
+        from named in DecidingNames.All
+        let value = ValueOf(named.Value)
+        where value is not null && isShown(named.Value)
+        select new Phrase[] { named.Name, value, SourceOf(named.Value) });
 
     private static string List(IEnumerable<string> names) => string.Join(", ", Names.Few([.. names.Distinct()]));
 

@@ -49,14 +49,20 @@ internal sealed class ExpiringSends
     ];
 
     /// <summary>For each line that names a producer, what it accepts, or else why it doesn't.</summary>
-    public IEnumerable<string> DescribeAccepted() =>
+    public IEnumerable<string> DescribeAccepted() => WeighAccepted().Select(line => line.Sentence);
+
+    /// <summary>Those of these sentences whose lines accept nothing.</summary>
+    public IEnumerable<string> DescribeIdle() => WeighAccepted().Where(line => !line.IsInForce).Select(line => line.Sentence);
+
+    private IEnumerable<(string Sentence, bool IsInForce)> WeighAccepted() =>
         from line in _accepted
         let what = $"sends of {line.Client} {(line.Timeout is null ? "may expire" : "expire")} ({line.Source})"
         let risk = _risks.Find(risk => IsNamedBy(risk.Producer, line))
-        select risk is null ? Needless(line, what)
+        let sentence = risk is null ? Needless(line, what)
             : risk.IsCoveredBy(line) ? SuiteAcceptance.Needed(line, what)
             : _accepted.Exists(risk.IsCoveredBy) ? $"No longer needed: {what}. Another line accepts more, so remove this one."
-            : $"Accepted, but today's timeout is {(risk.IsInDoubt ? "unknown" : "shorter")}: {what}.";
+            : $"Accepted, but today's timeout is {(risk.IsInDoubt ? "unknown" : "shorter")}: {what}."
+        select (sentence, risk?.IsCoveredBy(line) == true && !line.HasExpired);
 
     private static bool IsNamedBy(HeldProducer producer, AcceptedExpiry line) => producer.Config is { } config
         ? line.Client == Path.GetRelativePath(line.Folder, config)

@@ -7,10 +7,8 @@ internal static class LinkText
 {
     private const int MaxLinksNamed = 3;
 
-    /// <param name="plan">Has the links.</param>
-    /// <param name="withReasons">Whether to say why writing stops or waits.</param>
-    public static IEnumerable<string> Of(Plan plan, bool withReasons) => plan.Links
-        .GroupBy(link => withReasons && link.Writable is { } writes ? $"{Outcome(link)} {writes.Reason}" : Outcome(link))
+    public static IEnumerable<string> Of(Plan plan) => plan.Links
+        .GroupBy(link => link.Writable is { } writes ? $"{Outcome(link)} {writes.Reason}" : Outcome(link))
         .Select(alike => $"If {Subject([.. alike], plan.Links.Count)} is cut, {alike.Key}");
 
     private static string Subject(List<LinkLoss> links, int all)

@@ -1,44 +1,31 @@
-using KafkaChaos.Model;
-using KafkaChaos.Planning;
+namespace KafkaChaos.Tool;
 
-namespace KafkaChaos.Reports;
-
-/// <summary>A plan as rows of cells, the same for every form of it: a row for each class of topics, and the loss, the quorum, the controller and the groups in the first of them.</summary>
-internal static class PlanTable
+/// <summary>What each loss does, with one row for the losses that fare alike, and a line for each class of topics.</summary>
+internal sealed class PlanTable
 {
-    public static IReadOnlyList<string> Columns { get; } =
-        ["loss of", "quorum", "controller", "groups", "topic", "readable", "writable", "lost by kill", "lost by power loss"];
+    // A controller is there where the quorum is; JSON tells it apart.
+    private static readonly string[] Columns =
+        ["loss of", "quorum", "groups", "topic", "readable", "writable", "lost by kill", "lost by power loss"];
 
-    /// <summary>The lines of all rows, with one row for losses that fare alike.</summary>
+    private readonly Dictionary<string, int>? _footnotes;
+
+    private PlanTable(bool withReasons) => _footnotes = withReasons ? [] : null;
+
     /// <param name="plan">Whose rows.</param>
-    /// <param name="byReason">Whether they must do so for the same reasons.</param>
-    public static IEnumerable<(string Name, IReadOnlyList<Cell?> Whole, string Topic, IReadOnlyList<Cell?> OfTopic)> Alike(Plan plan, bool byReason)
+    /// <param name="withReasons">Whether each cell has the number of its reason, which stands below the table.</param>
+    public static Document Of(Plan plan, bool withReasons)
     {
-        var names = new LossNames(plan.Rows, plan.Counts);
-        return plan.Rows
-            .GroupBy(row => (row.Kind, row.Kind == LossKind.Single ? default : row.Unit, string.Join('\n', row.Cells.Select(cell => byReason ? $"{cell?.Verdict} {cell?.Reason}" : cell?.Verdict))))
-            .SelectMany(alike => Lines(alike.First(), names.Or([.. alike])));
-    }
-
-    public static IEnumerable<(string Name, IReadOnlyList<Cell?> Whole, string Topic, IReadOnlyList<Cell?> OfTopic)> Lines(PlanRow row) => Lines(row, NameOf(row));
-
-    private static IEnumerable<(string Name, IReadOnlyList<Cell?> Whole, string Topic, IReadOnlyList<Cell?> OfTopic)> Lines(PlanRow row, string name)
-    {
-        IReadOnlyList<Cell?> whole = [row.Quorum, row.Controller, row.Groups];
-        if (row.Topics.Count == 0)
-        {
-            yield return (name, whole, "", [null, null, null, null]);
-        }
-
-        for (var index = 0; index < row.Topics.Count; index++)
-        {
-            var topic = row.Topics[index];
-            yield return (
-                index == 0 ? name : "",
-                index == 0 ? whole : [null, null, null],
-                TopicsOf(topic.Topics),
-                [topic.Readable, topic.Writable, topic.LostByKill, topic.LostByPowerLoss]);
-        }
+        var (table, names) = (new PlanTable(withReasons), new LossNames(plan.Rows, plan.Counts));
+        var lines =
+            from row in plan.Rows
+            let cells = row.Cells.Select(cell => withReasons ? $"{cell?.Verdict} {cell?.Reason}" : cell?.Verdict)
+            group row by (row.Kind, row.Kind == LossKind.Single ? default : row.Unit, string.Join('\n', cells)) into alike
+            from line in table.Lines(alike.First(), names.Or([.. alike]))
+            select line;
+        return new Document()
+            .Table(Columns, lines)
+            .List(table._footnotes?.Select(note => new ListItem(note.Key, Phrase.Faint($"[{note.Value}]"))) ?? [])
+            .List(withReasons ? plan.Counts.Select(CountOf) : []);
     }
 
     /// <summary>What the losses of several at once came to, in a sentence.</summary>
@@ -50,8 +37,34 @@ internal static class PlanTable
         return $"{what}: {Plurals.Count(count.SaidByParts)} are no worse than their parts and are not shown.";
     }
 
-    private static string NameOf(PlanRow row) =>
-        row.Alike == 1 ? row.Name : $"{row.Name}, and {Plurals.Count(row.Alike - 1)} more like it";
+    private IEnumerable<Phrase[]> Lines(PlanRow row, string name)
+    {
+        foreach (var (index, topic) in row.Topics.DefaultIfEmpty().Index())
+        {
+            Phrase[] ofAll = index == 0 ? [name, Show(row.Quorum), Show(row.Groups)] : ["", "", ""];
+            yield return
+            [
+                .. ofAll,
+                topic is null ? "" : TopicsOf(topic.Topics),
+                Show(topic?.Readable),
+                Show(topic?.Writable),
+                Show(topic?.LostByKill, bad: Answer.Yes),
+                Show(topic?.LostByPowerLoss, bad: Answer.Yes),
+            ];
+        }
+    }
+
+    private Phrase Show(Cell? cell, Answer bad = Answer.No)
+    {
+        if (cell is null)
+        {
+            return "";
+        }
+
+        _footnotes?.TryAdd(cell.Reason, _footnotes.Count + 1);
+        var emphasis = cell.Answer == Answer.Conditional ? Emphasis.Doubtful : cell.Answer == bad ? Emphasis.Bad : Emphasis.Good;
+        return new(_footnotes is null ? cell.Verdict : $"{cell.Verdict} [{_footnotes[cell.Reason]}]", emphasis);
+    }
 
     private static string TopicsOf(IReadOnlyList<string> topics) =>
         topics.Count == 1 ? topics[0] : $"{topics[0]} and {Plurals.Count(topics.Count - 1)} more";

@@ -119,49 +119,43 @@ internal static class PlanVerb
                 return ExitCode.BadInput;
             }
 
-            var accepted = parsed.GetValue(noTransactions) ? [.. answers.Accepted, AcceptedHarm.NoTransactions] : answers.Accepted;
-            var demand = place is null ? null : Demand(topology, plan, imported, new(path, text), UnitOf(place), answers, accepted);
             var sends = SendsOf(topology, read.Scenario, new(path, text), imported, answers);
-            var isOfClientsAlone = demand?.Answer != Answer.No;
-            demand = demand?.With(sends);
-            plan = WithWarnings(plan, [.. demand is null ? sends.Damage.Concat(sends.Doubts) : [], .. sends.Warnings]);
-            plan = isOfClientsAlone && demand?.Answer == Answer.No ? plan with { Advice = null } : plan;
-            if (demand is not null)
+            var planned = new PlanDocument(plan, topology, imported)
             {
-                Tell(SafeText.Line(demand.Verdict(plan.Name, UnitOf(place!))), parsed.GetValue(format));
-                var asksZonesOfSuite = answers.IsSuite && UnitOf(place!) == Unit.Zone;
-                var isInDoubt = demand.Answer == Answer.Conditional;
-                var others = answers.IsSuite && imported is not null ? Contradiction.TopologiesOf(imported) : [];
-                List<Topology> readings = [topology, .. others.OfType<Topology>()];
-                var isAcceptable = demand.Answer == Answer.No || sends.Doubts.Count > 0;
-                string?[] notes =
-                [
-                    asksZonesOfSuite ? SurvivalDemand.BeyondZones(topology, plan, accepted) : null,
-                    .. SuiteAcceptance.Describe(accepted, readings, plan.TopicAcks, isInDoubt),
-                    .. sends.DescribeAccepted(),
-                    .. BugAcceptance.Describe(answers.AcceptedLines, [topology], isInDoubt),
-                    .. sends.Warnings,
-                    answers.IsSuite && isAcceptable ? HowToAccept(paths[0], readings, accepted, sends) : null,
-                ];
-                notes.OfType<string>().ToList().ForEach(note => Tell(SafeText.Line(note), parsed.GetValue(format)));
-                warnings.ForEach(Console.Error.WriteLine);
+                Next = Hint(~Deciding.None),
+                OfClients = [.. sends.Damage, .. sends.Doubts, .. sends.Warnings],
+            };
+            var (shape, isVerbose) = (parsed.GetValue(format), parsed.GetValue(reasons));
+            if (place is null)
+            {
+                var title = $"Plan of {plan.Name}, for acks={Names.And(plan.TopicAcks.Values.Select(TopicAcks.NameOf))}";
+                var document = new Document().Heading(shape == ReportFormat.Markdown ? title : "");
+                Show(parsed, planned, document.Append(planned.Of(isBrief: !isVerbose && shape == ReportFormat.Table)), shape);
+                return ExitCode.Passed;
             }
 
-            var wanted = demand?.Unknown ?? ~Deciding.None;
-            var next = demand?.Next
-                ?? imported?.Steps.For(wanted, answers.ForRendered(parsed, acks, survive), answers.OfSuite?.Place);
-            if (imported is not null && demand is { Answer: Answer.Conditional, Next: null })
+            var accepted = parsed.GetValue(noTransactions) ? [.. answers.Accepted, AcceptedHarm.NoTransactions] : answers.Accepted;
+            var question = new TargetQuestion(plan.TopicAcks) { Unit = UnitOf(place), Accepted = accepted };
+            var gate = new Gate(planned, new(path, text), answers, question, sends);
+            var verdict = gate.Describe(Hint);
+
+            // JSON is for a program, and Markdown for a file, so the log gets the verdict, too.
+            foreach (var line in shape == ReportFormat.Table ? [] : verdict.Quote())
             {
-                next = SnapshotGate.WithConfirming(next, ConfirmedValues.OpenIn(topology) & wanted, path, answers.OfSuite);
+                Console.Error.WriteLine(SafeText.Line(line));
             }
 
-            Show(parsed, new(plan, topology, imported, demand?.Answer, next), parsed.GetValue(format), parsed.GetValue(reasons));
-            return demand?.Answer switch
+            Show(parsed, planned, verdict, shape);
+            warnings.ForEach(Console.Error.WriteLine);
+            return gate.Demand.Answer switch
             {
-                null or Answer.Yes => ExitCode.Passed,
+                Answer.Yes => ExitCode.Passed,
                 Answer.No => ExitCode.Failed,
                 _ => ExitCode.Inconclusive,
             };
+
+            string? Hint(Deciding wanted) =>
+                imported?.Steps.For(wanted, answers.ForRendered(parsed, acks, survive), answers.OfSuite?.Place);
         });
         return verb;
     }
@@ -181,46 +175,16 @@ internal static class PlanVerb
         }
     }
 
-    private static void Show(ParseResult parsed, Planned planned, ReportFormat format, bool isVerbose)
+    private static void Show(ParseResult parsed, PlanDocument planned, Document document, ReportFormat format)
     {
-        var (plan, topology, imported, verdict, next) = planned;
-        var values = imported is null ? null : new DecidingTable(topology, imported.Origins);
-        var isBrief = !isVerbose && plan.Counts.Count == 0;
-
-        // The topology has only the replicas that fit, so its advice would ask for what the files say already.
-        plan = plan with { Advice = imported?.MissingBrokers ?? plan.Advice };
-        if (format != ReportFormat.Table)
-        {
-            Console.Out.Write(format == ReportFormat.Json ? PlanFile.Of(plan) : PlanMarkdown.Of(plan) + values?.AsMarkdown());
-        }
-        else if (isBrief && verdict is { } answer)
-        {
-            WriteLines([.. PlanBrief.OfGate(answer, plan, topology, values, next), imported?.SkippedFiles]);
-        }
-        else if (isBrief && values is not null)
-        {
-            WriteLines([.. PlanBrief.Lines(plan, topology, values, next), imported?.SkippedFiles]);
-        }
-        else
-        {
-            PlanConsole.Write(plan, isVerbose);
-            WriteLines(values is null ? [] : ["", .. values.Lines(), "", next ?? imported?.Next]);
-        }
-
-        if (imported is not null)
+        var (plan, isVerbose) = (planned.Plan, Details.AreWanted(parsed));
+        PlanOutput.Write(document, plan with { Notes = [.. plan.Notes, .. planned.OfClients] }, format, isVerbose);
+        if (planned.Imported is { } imported)
         {
             var showsAll = isVerbose || format != ReportFormat.Table;
-            AnswerOptions.Show(parsed, imported, remark => showsAll ? !remark.IsUnconfirmed : IsContradiction(remark));
+            AnswerOptions.Show(parsed, imported, remark =>
+                showsAll ? !remark.IsUnconfirmed : imported.Contradictions.Any(found => found.Text == remark.Text));
         }
-
-        bool IsContradiction(Remark remark) => imported.Contradictions.Any(found => found.Text == remark.Text);
-    }
-
-    // Only a hint goes on in further lines, which are indented.
-    private static void WriteLines(IEnumerable<string?> lines)
-    {
-        var safe = lines.OfType<string>().Select(line => line.Split("\n  ").Select(part => SafeText.Line(part)));
-        Console.Out.Write(string.Concat(safe.Select(parts => $"{string.Join("\n  ", parts)}\n")));
     }
 
     private static int Fix(string name, string path, Topology topology, string file)
@@ -243,15 +207,6 @@ internal static class PlanVerb
 
     private static Unit UnitOf(string place) => place switch { Site => Unit.Domain, "zone" => Unit.Zone, _ => Unit.Machine };
 
-    private static SurvivalDemand Demand(
-        Topology topology, Plan plan, ImportResult? imported, SourceFile planned, Unit unit, AnswerOptions answers,
-        IReadOnlyList<AcceptedHarm> accepted)
-    {
-        var demand = SurvivalDemand.Of(topology, plan, unit, accepted);
-        demand = imported is null ? demand : new ImportGate(unit, plan.TopicAcks, accepted).Decide(demand, imported);
-        return new SnapshotGate(planned, answers.OfSuite, new(unit, plan.TopicAcks, accepted)).Decide(demand, imported);
-    }
-
     private static ExpiringSends SendsOf(
         Topology topology, Scenario? scenario, SourceFile planned, ImportResult? imported, AnswerOptions answers)
     {
@@ -261,33 +216,6 @@ internal static class PlanVerb
         var files = imported is { Candidates.Count: 0 } ? imported.ClientFiles : [];
         List<HeldProducer> producers = [.. HeldProducer.Of(listed, files, answers.IsSuite), .. HeldProducer.Of(scenario, planned)];
         return new(producers, [topology], answers.AcceptedLines);
-    }
-
-    // They follow the time of the failover in every form of the plan.
-    private static Plan WithWarnings(Plan plan, List<string> warnings) => warnings.Count == 0 ? plan : plan with
-    {
-        Pause = string.Join("\n  ", warnings.Prepend(plan.Pause)),
-        LoadNotes = [.. plan.LoadNotes, .. warnings],
-        Notes = [.. plan.Notes, .. warnings],
-    };
-
-    // The command adds nothing for a line that has expired, and knows only acks=all.
-    private static string? HowToAccept(string suite, List<Topology> readings, IReadOnlyList<AcceptedHarm> accepted, ExpiringSends sends)
-    {
-        var gate = new ImportGate(Unit.Domain, Acks.All, [.. accepted.Select(line => line with { Until = null })]);
-        return sends.MissingIn(suite).Count > 0 || readings.Exists(reading => gate.DemandOf(reading).Answer == Answer.No)
-            ? $"To live with that for now, run {SuiteLinesReader.CommandFor(suite)}"
-            : null;
-    }
-
-    // The verdict comes before all else. JSON is for a program, and Markdown for a file, so the log gets it, too.
-    private static void Tell(string verdict, ReportFormat format)
-    {
-        (format == ReportFormat.Table ? Console.Out : Console.Error).WriteLine(verdict);
-        if (format == ReportFormat.Markdown)
-        {
-            Console.Out.Write($"{Markdown.Text(verdict)}\n\n");
-        }
     }
 
     // A large cluster has a million pairs, and whoever waits for them should see that they are looked at.
@@ -307,6 +235,4 @@ internal static class PlanVerb
         "1" => Acks.Leader,
         _ => Acks.All,
     };
-
-    private sealed record Planned(Plan Plan, Topology Topology, ImportResult? Imported, Answer? Verdict, string? Next);
 }

@@ -61,16 +61,17 @@ internal sealed record SurvivalDemand(Answer Answer, IReadOnlyList<string> Reaso
         (_, var doubts) => this with { Reasons = [.. Reasons, .. doubts], HasExceptions = HasExceptions || sends.HasExceptions },
     };
 
-    /// <summary>The answer with its reasons, in one line.</summary>
+    /// <summary>The answer in one line, with its reason if it has only one.</summary>
     public string Verdict(string name, Unit unit)
     {
         var loss = $"the loss of any one {unit.Noun()}";
+        var reason = Reasons.Count == 1 ? Reasons : [];
         string[] sentences = Answer switch
         {
             Answer.Yes when HasExceptions => [$"Apart from what is accepted, {name} survives {loss}.", .. Caveats],
             Answer.Yes => [$"{name} survives {loss}.", .. Caveats],
-            Answer.No => [$"{name} must survive {loss}, and doesn't.", .. Reasons],
-            _ => [$"{name} must survive {loss}, and its file doesn't tell.", .. Reasons],
+            Answer.No => [$"{name} must survive {loss}, and doesn't.", .. reason],
+            _ => [$"{name} must survive {loss}, and its file doesn't tell.", .. reason],
         };
         return string.Join(' ', sentences);
     }

@@ -27,7 +27,7 @@ internal sealed class DefaultAnswerTests
 
         var output = await team.TypeAsync("kafkachaos advise . --zones x,y,z,w --same-site x,y --write wanted.yaml");
 
-        Assert.That(output, Does.Contain("5 voters and 4 brokers over 4 zones"));
+        Assert.That(output, Does.Contain("Move z4 from zone x and k2 from zone y to zone w.").And.Not.Contain("Remove"));
         Assert.That(await team.TypeAsync("kafkachaos plan wanted.yaml"), Does.Not.Contain("quorum is lost"));
     }
 
@@ -38,7 +38,7 @@ internal sealed class DefaultAnswerTests
 
         var output = await team.TypeAsync("kafkachaos advise . --zones a,b,c --same-site none");
 
-        Assert.That(output, Does.Contain("over 3 zones").And.Contain("No node is placed in a, b or c"));
+        Assert.That(output, Does.Not.Contain("zone a").And.Contain("No node is placed in a, b or c"));
     }
 
     [Test]

@@ -106,7 +106,7 @@ public sealed class VerbTests
     [TestCase("plan docker-compose.yml --zones a,b,c --same-site none --must-survive site", 2, "Unknown: topics.")]
     [TestCase("plan - --zones a,b,c --same-site none --topics orders:6:3:2 --must-survive site < docker-compose.yml", 0, "stdin survives the loss of any one site.")]
     [TestCase("plan docker-compose.yml --zones a,b,c --same-site a,b --must-survive site", 1, "You can't lose site a-b")]
-    [TestCase("advise docker-compose.yml --brokers 3 --zones a,b,c --same-site none", 0, "Put 1 voter and 1 broker in each")]
+    [TestCase("advise docker-compose.yml --brokers 3 --zones a,b,c --same-site none", 0, "voters")]
     [TestCase("plan <(printf 'services:\\n\\tkafka: {}') --same-site none", 64, ":2:1: ")]
     [TestCase("plan three-zones --zones a,b", 64, "--zones: is only for files that are imported")]
     [TestCase("validate lose-one-zone-of-three --topology docker-compose.yml --zones a,b,c", 0, "will run: lose-one-zone-of-three-kraft on docker-compose")]

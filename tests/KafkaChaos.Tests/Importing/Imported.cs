@@ -31,8 +31,7 @@ internal sealed record Imported(ImportResult Result, Topology Topology)
         new ImportGate(unit, Acks.All).Decide(SurvivalDemand.Of(Topology, Plan, unit), Result);
 
     /// <summary>What <c>plan</c> prints for a person.</summary>
-    public IReadOnlyList<string> Brief =>
-        [.. PlanBrief.Lines(Plan, Topology, new DecidingTable(Topology, Result.Origins), Result.Next)];
+    public IReadOnlyList<string> Brief => [.. new PlanDocument(Plan, Topology, Result).Of(isBrief: true).Quote()];
 
     public Layout Layout => Layout.Read(new SourceFile("imported.yaml", Result.Text), out _)!;
 

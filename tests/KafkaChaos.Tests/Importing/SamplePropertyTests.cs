@@ -2,6 +2,7 @@ using System.Text.RegularExpressions;
 using KafkaChaos.Importing;
 using KafkaChaos.Planning;
 using KafkaChaos.Runs;
+using KafkaChaos.Tool;
 using NUnit.Framework;
 using static KafkaChaos.Tests.Importing.Imported;
 
@@ -99,7 +100,7 @@ public sealed partial class SamplePropertyTests
         }
 
         static string Printed(Imported found) =>
-            FolderName().Replace(string.Join('\n', [found.Result.Text, .. found.Brief, .. found.Remarks]), "");
+            FolderName().Replace(string.Join('\n', [found.Result.Text, .. found.Brief, .. new DecidingTable(found.Topology, found.Result.Origins).All().Quote(), .. found.Remarks]), "");
     }
 
     [Test]

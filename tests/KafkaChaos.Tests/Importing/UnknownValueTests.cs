@@ -123,9 +123,8 @@ internal sealed class UnknownValueTests
             "You can lose any one node or zone.",
             "If all replicas are in sync, reading and writing go on, and no acknowledged record is lost.",
             "This holds if each zone is a site of its own and no two nodes share a machine.",
-            "",
         ];
-        Assert.That(brief.Take(4), Is.EqualTo(answer));
+        Assert.That(brief.Take(3), Is.EqualTo(answer));
         Assert.That(brief, Has.One.Matches(@"^  min\.insync\.replicas +2 +compose\.yaml:4 and 2 more$")
             .And.One.Matches("^  sites .* unknown$"));
         Assert.That(brief[^2], Is.EqualTo("Next, settle the sites with --same-site a,b or --same-site none"));

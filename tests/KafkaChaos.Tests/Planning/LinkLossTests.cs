@@ -2,6 +2,7 @@ using KafkaChaos.Model;
 using KafkaChaos.Planning;
 using KafkaChaos.Reports;
 using KafkaChaos.Scenarios;
+using KafkaChaos.Tool;
 using NUnit.Framework;
 
 namespace KafkaChaos.Tests.Planning;
@@ -53,8 +54,9 @@ internal sealed class LinkLossTests
     public void Plan_OnTheTerminal_SaysWhereItDependsOnWhoLeads()
     {
         using var terminal = new StringWriter();
+        var plan = PlanOf(ThreeSites, "3.9.2", 3, 2);
 
-        PlanConsole.Write(StandardOutput.Plain(terminal), PlanOf(ThreeSites, "3.9.2", 3, 2), reasons: false);
+        TerminalRenderer.Write(StandardOutput.Plain(terminal), new PlanDocument(plan, plan.Target.Today).Of(isBrief: false), isVerbose: true);
 
         Assert.That(
             terminal.ToString().ReplaceLineEndings(" "),

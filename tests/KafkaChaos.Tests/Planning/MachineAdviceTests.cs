@@ -38,6 +38,6 @@ internal sealed class MachineAdviceTests
         var plan = (await StoredOutages.ReadAsync(Run)).Scenario.Topology.Plan();
 
         Assert.That(plan.Answer, Has.Some.StartWith("You can't lose machine worker-7"));
-        Assert.That(plan.Advice, Does.Contain("worker-7 over 3 machines"));
+        Assert.That(new TargetLayout(plan.Target.Today, new(Acks.All) { Unit = Unit.Machine }).Sentence, Does.Contain("worker-7 over 3 machines"));
     }
 }

@@ -28,16 +28,6 @@ internal sealed class MachineTests
         Assert.That(SurvivalDemand.Of(topology, Plans.Of("own", topology, Acks.All, new PlanScope(false, false)), Unit.Machine).Answer, Is.EqualTo(Answer.No));
     }
 
-    [TestCase(3, 2, "A voter and a broker can share a machine")]
-    [TestCase(1, 2, "Give the voter a machine of its own")]
-    [TestCase(3, 3, "some partitions can't be written, whether a voter shares it or not")]
-    public void AdviceSaysWhetherAMachineCanHoldBoth(int voters, int minInsync, string words)
-    {
-        var question = new AdviceQuestion([new Zone("a", "a"), new Zone("b", "b"), new Zone("c", "c")], voters, 3, 3, minInsync);
-        Assert.That(Advisor.Advise(question with { SharesMachines = true }, 1).Answer, Has.Some.Contains(words));
-        Assert.That(Advisor.Advise(question, 1).Answer, Has.None.Contains("machine"));
-    }
-
     [TestCase("m1: [kafka-a-1, kafka-a-9]", "unknown node")]
     [TestCase("m1: kafka-a-1, m2: kafka-a-1", "a node is on one machine, and this one is on m1")]
     [TestCase("m1: [kafka-a-1, kafka-b-1]", "a machine is in one zone")]

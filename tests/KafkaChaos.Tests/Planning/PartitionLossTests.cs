@@ -54,7 +54,7 @@ internal sealed class PartitionLossTests
     {
         var topology = ScenarioReader.ReadTopology(Path.Combine(Repository.Root, "docs", "examples", "running-cluster.yaml")).Topology!;
         using var shown = new StringWriter();
-        PlanConsole.Write(StandardOutput.Plain(shown), Plans.Of("x", topology, Acks.All, new PlanScope(false, false)), reasons: false);
+        TerminalRenderer.Write(StandardOutput.Plain(shown), new PlanDocument(topology.Plan(), topology).Of(isBrief: true));
         var manual = File.ReadAllText(Path.Combine(Repository.Root, "docs", "zones-a-and-c.md"));
         var from = manual.IndexOf("Loss of site east (a, b): 1", StringComparison.Ordinal);
         Assert.That(shown.ToString().ReplaceLineEndings("\n"), Does.Contain(manual[from..manual.IndexOf("[...]", from, StringComparison.Ordinal)]));

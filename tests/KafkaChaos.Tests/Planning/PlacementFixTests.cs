@@ -40,8 +40,8 @@ public sealed class PlacementFixTests
         Assert.That(rows.SelectMany(row => row).CountBy(broker => broker).Select(one => one.Value), Has.All.InRange(28, 32));
     }
 
-    [TestCase("a=x:1/3 b=y:2/3", "To survive more, spread the voters and brokers over three sites.", 1, Description = "two sites hold two copies and one")]
-    [TestCase("a=x:3/3", "To survive more, spread the voters and brokers over three sites.", 0, Description = "one site")]
+    [TestCase("a=x:1/3 b=y:2/3", "To survive more, add a third site;", 1, Description = "two sites hold two copies and one")]
+    [TestCase("a=x:3/3", "To survive more, add a second and a third site;", 0, Description = "one site")]
     public void WhatMovesCannotMendIsSaid(string zones, string why, int copies)
     {
         var layout = Layout(zones, Placed("orders", 2, "k-a-1 k-a-2 k-a-3"));
@@ -49,7 +49,7 @@ public sealed class PlacementFixTests
         var after = PlacementFix.After(layout, moves).Plan();
         Assert.That(moves.Sum(move => move.Copies), Is.EqualTo(copies));
         Assert.That(MovesFile.IsMended(after), Is.False);
-        Assert.That(after.Answer, Has.Some.EqualTo(why));
+        Assert.That(after.Answer, Has.Some.StartWith(why));
     }
 
     [Test]

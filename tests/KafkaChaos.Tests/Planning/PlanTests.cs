@@ -22,9 +22,9 @@ public sealed class PlanTests
     public void ThePlansOfTheFourSpreadsSayWhatARegionNeeds(string file, string lost, string verdicts) =>
         Assert.That(PlanOf(file).Row(lost).Verdicts(), Is.EqualTo(verdicts));
 
-    [TestCase("spread-over-a-and-b", "All voters are in east", "All brokers are in east")]
-    [TestCase("spread-over-a-and-c", "losing the one with the majority stops the quorum", "you can keep writing or keep every record, not both")]
-    [TestCase("spread-over-a-b-and-c", "One site may have a witness", "Put a replica in each of three sites")]
+    [TestCase("spread-over-a-and-b", "Loss of site east (a, b)", "Kafka moves no replica by itself")]
+    [TestCase("spread-over-a-and-c", "its loss stops the quorum", "you can keep writing or keep every record, not both")]
+    [TestCase("spread-over-a-b-and-c", "saves only the quorum", "one replica in each zone")]
     [TestCase("spread-over-a-c-and-a-witness", "elsewhere is a witness", "so it protects no records")]
     public void TheirMeaningNamesTheLossesAndTheCures(string file, params string[] says)
     {

@@ -16,19 +16,19 @@ internal sealed class RebuildOutlookTests
     [TestCase(Odd, "dynamic", "a, the quorum can't be rebuilt with Apache's tools")]
     [TestCase("a: { combined: 3 }, b: { kafka: 1 }", "static", "a, the quorum can't be rebuilt, because no voter")]
     public void Plan_ASiteTakesTheQuorum_SaysWhatARebuildCosts(string zones, string quorum, string expected) =>
-        Assert.That(PlanOf(zones, quorum).Rebuild, Does.StartWith($"Without site {expected}"));
+        Assert.That(PlanOf(zones, quorum).Notes, Has.One.StartsWith($"Without site {expected}"));
 
     [Test]
     public void Plan_OfAnEvenSplit_NamesThePriceOfAnOddNumber() =>
         Assert.That(PlanOf(Even).Warnings, Has.One.EndsWith($"use 3 or 5. But {EvenSplit.PriceOfOddNumber}."));
 
     [Test]
-    public void Plan_OfTwoSitesAndAWitness_NeedsNoRebuildButAFourthReplicaOfTheOffsets()
+    public void Plan_OfTwoSitesAndAWitness_NeedsNoRebuildButABrokerBesideTheWitness()
     {
         var plan = PlanOf(Witness);
 
-        Assert.That(plan.Rebuild, Is.Null);
-        Assert.That(plan.Advice, Does.Contain("offsets.topic.replication.factor to 4"));
+        Assert.That(plan.Notes, Has.None.Contains("rebuilt"));
+        Assert.That(plan.Advice, Does.Contain("to zone c").And.Not.Contain("third site"));
     }
 
     private static Plan PlanOf(string zones, string quorum = "static")

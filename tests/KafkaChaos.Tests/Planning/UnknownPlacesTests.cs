@@ -29,9 +29,10 @@ internal sealed class UnknownPlacesTests
     [Test]
     public void Advice_SitesUnknown_SaysSoAfterItsAnswer()
     {
-        var question = new AdviceQuestion(Safe.Zones, 3, 3, 3, 2);
-        Assert.That(Advisor.Advise(question with { HasUnknownDomains = true }, 1).Answer[^1], Is.EqualTo(UnknownPlaces.ForAdvice));
-        Assert.That(Advisor.Advise(question, 1).Answer, Has.None.EqualTo(UnknownPlaces.ForAdvice));
+        Assert.That(AnswerFor(Safe with { Unknown = [Unit.Domain] })[^1], Is.EqualTo(UnknownPlaces.ForAdvice));
+        Assert.That(AnswerFor(Safe), Has.None.EqualTo(UnknownPlaces.ForAdvice));
+
+        static IReadOnlyList<string> AnswerFor(Topology topology) => Advice.Of(topology, new(topology, new(Acks.All)), null, 1).Answer;
     }
 
     [TestCase("", Unit.Zone, Answer.Yes)]

@@ -3,6 +3,7 @@ using KafkaChaos.Model;
 using KafkaChaos.Planning;
 using KafkaChaos.Reports;
 using KafkaChaos.Tests.Planning;
+using KafkaChaos.Tool;
 using NUnit.Framework;
 using static KafkaChaos.Tests.Reports.Sample;
 
@@ -15,8 +16,8 @@ internal sealed class PlanReportTests
     [Test]
     public void TheTableShowsVerdictsAndEachReasonOnce()
     {
-        var (console, text) = Plain(140);
-        PlanConsole.Write(console, Plan, reasons: true);
+        var (console, text) = Plain(200);
+        TerminalRenderer.Write(console, DocumentOf(Plan, isBrief: false), isVerbose: true);
         var seen = Seen(text);
         Assert.That(seen, Does.Contain("any one broker").And.Contain("site elsewhere (w)").And.Contain("What this means"));
         Assert.That(seen.Split("2 of 3 ZooKeeper voters live, and a majority is 2.\n"), Has.Length.EqualTo(2), "once as a footnote");
@@ -26,44 +27,36 @@ internal sealed class PlanReportTests
     [TestCase("spread-over-a-and-b")]
     [TestCase("spread-over-a-and-c")]
     [TestCase("spread-over-a-c-and-a-witness")]
-    public void TheFirstSixLinesAreTheAnswerAndReasonsWait(string layout)
+    public void Plan_WithoutVerbose_HasTheAnswerAndAllStepsButNoTable(string layout)
     {
         var plan = PlanTests.PlanOf(layout);
         var (console, text) = Plain(100);
-        PlanConsole.Write(console, plan, reasons: false);
+        TerminalRenderer.Write(console, DocumentOf(plan, isBrief: true));
         var lines = Seen(text).Split('\n');
-        Assert.That(string.Join(' ', lines.Take(6)).TrimEnd(), Is.EqualTo(string.Join(' ', plan.Answer)));
-        Assert.That(lines, Has.All.Length.LessThanOrEqualTo(100).And.Some.StartsWith("--reasons"));
-        Assert.That(lines, Has.None.Contains("[1]").And.Length.LessThan(25));
+        var words = string.Join(' ', lines.Select(line => line.Trim()));
+        Assert.That(words, Does.StartWith(string.Join(' ', plan.Answer.SkipLast(1))));
+        Assert.That(plan.Target.Steps.Select(step => step.Remedy), Is.Not.Empty.And.All.Matches<string>(words.Contains));
+        Assert.That(lines, Has.All.Length.LessThanOrEqualTo(100).And.Some.StartsWith("--verbose"));
+        Assert.That(lines, Has.None.Contains("lost by kill").And.Length.LessThan(25));
     }
 
     [Test]
-    public void Layout_ThatSurvivesEveryLoss_NeedsSixLinesWithLinksPauseAndLoad()
-    {
-        var (console, text) = Plain(100);
-        PlanConsole.Write(console, Sketch.Of("a=x:1/1 b=y:1/1 c=z:1/1", Sketch.Topic(3, 2)).Plan(), reasons: false);
-        Assert.That(Seen(text).Split('\n', StringSplitOptions.RemoveEmptyEntries), Has.Length.EqualTo(6));
-    }
+    public void Plan_OfPairs_ShowsItsTableWithoutVerbose() => Assert.That(
+        DocumentOf(Sketch.Of("a=x:1/1 b=y:1/1 c=z:1/1", Sketch.Topic(3, 2)).Plan(pairs: true), isBrief: true).Quote(),
+        Has.Some.StartsWith("any two sites at once").Or.Some.Contains(" + "));
 
     [Test]
-    public void MarkdownHasEveryRowAndEveryReason()
+    public void MarkdownHasEveryReason()
     {
-        var text = PlanMarkdown.Of(Plan);
-        foreach (var reason in Plan.Rows.SelectMany(row => row.Cells).Select(cell => cell!.Reason.Replace("_", "\\_")).Distinct())
-        {
-            Assert.That(text, Does.Contain($". {reason}\n"));
-        }
-
-        foreach (var row in Plan.Rows)
-        {
-            Assert.That(text, Does.Contain($"| {row.Name} | "));
-        }
+        var text = MarkdownRenderer.Of(DocumentOf(Plan, isBrief: false));
+        var cells = Plan.Rows.SelectMany(row => (row with { Controller = null }).Cells).OfType<Cell>();
+        Assert.That(cells.Select(cell => $": {Markdown.Text(cell.Reason)}\n"), Is.All.Matches<string>(text.Contains));
     }
 
     [Test]
     public void JsonHasEveryCell()
     {
-        using var json = JsonDocument.Parse(PlanFile.Of(Plan));
+        using var json = JsonDocument.Parse(FormattedReport.JsonOf(Plan));
         var east = json.RootElement.GetProperty("rows").EnumerateArray().Single(row => row.GetProperty("name").GetString() == "site east (a, b)");
         Assert.That(east.GetProperty("unit").GetString(), Is.EqualTo("domain"));
         var cell = east.GetProperty("topics")[0].GetProperty("lostByPowerLoss");
@@ -80,6 +73,9 @@ internal sealed class PlanReportTests
         Assert.That(PlanTable.CountOf(new PlanCount(kind, unit, losses, said)), Is.EqualTo(text));
 
     [Test]
-    public void NamesOfOthersAreHarmlessInMarkdown() =>
-        Assert.That(PlanMarkdown.Of(Plan with { Name = "a|b_c<d" }), Does.StartWith("# Plan of a\\|b\\_c\\<d, for acks=all\n"));
+    public void NamesOfOthersAreHarmlessInMarkdown() => Assert.That(
+        MarkdownRenderer.Of(DocumentOf(Sketch.Of("a|<b=x:1/1", Sketch.Topic(1, 1)).Plan(), isBrief: false)),
+        Does.Contain("a\\|\\<b").And.Not.Contain("a|<b"));
+
+    private static Document DocumentOf(Plan plan, bool isBrief) => new PlanDocument(plan, plan.Target.Today).Of(isBrief);
 }

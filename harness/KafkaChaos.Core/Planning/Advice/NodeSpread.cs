@@ -20,8 +20,6 @@ internal sealed record NodeSpread(
     /// <summary>The fewest sites of which any one may be lost, and the fewest nodes that can be in them.</summary>
     public const int Sites = 3;
 
-    public bool HasOneRoute => Remedy != BriefRemedy;
-
     /// <summary>The zones that were there when it was advised, so that its route may name them.</summary>
     private IReadOnlyList<Zone> Known { get; init; } = [];
 
@@ -145,7 +143,7 @@ internal sealed record NodeSpread(
         where topology.Zones.All(zone => zone.Name != name && zone.Domain != name)
         select new Zone(name, name);
 
-    private static Node NewNode(Topology topology, bool isVoter, int number, string zone)
+    public static Node NewNode(Topology topology, bool isVoter, int number, string zone)
     {
         var voter = topology.IsKRaft ? NodeRole.Controller : NodeRole.Voter;
         var role = isVoter ? voter : NodeRole.Broker;

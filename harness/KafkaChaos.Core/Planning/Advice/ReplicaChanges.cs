@@ -109,10 +109,17 @@ internal sealed record ReplicaCount(int? Replication, int? MinInSync)
 /// <summary>Each partition keeps its preferred leader, and gets its other replicas in as many sites as there are.</summary>
 internal sealed record ReplicaSpread() : Change(Remedies.SpreadReplicas, "replicas in different sites")
 {
+    /// <summary>Those that it is for, which may be Kafka's own; null for all of the team's.</summary>
+    public IReadOnlySet<string>? Topics { get; init; }
+
     public override Topology Apply(Topology topology)
     {
         var brokers = topology.AtLaunch.Brokers.Select(broker => broker.Name).ToList();
-        return topology with { Topics = [.. topology.Topics.Select(Spread)] };
+        return topology with
+        {
+            Topics = [.. topology.Topics.Select(topic => Topics?.Contains(topic.Name) == false ? topic : Spread(topic))],
+            OwnTopics = [.. topology.OwnTopics.Select(topic => Topics?.Contains(topic.Name) == true ? Spread(topic) : topic)],
+        };
 
         TopicLayout Spread(TopicLayout topic)
         {

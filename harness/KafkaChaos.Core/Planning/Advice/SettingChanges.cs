@@ -1,3 +1,4 @@
+using System.Globalization;
 using KafkaChaos.Model;
 
 namespace KafkaChaos.Planning;
@@ -36,11 +37,20 @@ internal sealed record BrokerSetting(string Name, string Value, string Remedy) :
         return timeout.TotalMilliseconds > Shortest ? Math.Max(Shortest, 1000 * (long)(timeout.TotalSeconds / 3)) : null;
     }
 
-    // The advice is also to reassign internal topics that exist, which makes them follow the settings.
     public override Topology Apply(Topology topology) => topology with
     {
         Kafka = topology.Kafka! with { Settings = With(topology.Kafka.Settings, Name, Value) },
-        OwnTopics = [],
+        OwnTopics = [.. topology.OwnTopics.Select(Follow).OfType<TopicLayout>()],
+    };
+
+    // The advice is also to reassign an internal topic that exists, which makes it follow the settings.
+    private TopicLayout? Follow(TopicLayout topic) => (topic.Name, Name) switch
+    {
+        (InternalTopics.Offsets, "offsets.topic.replication.factor") => null,
+        (InternalTopics.Transactions, "transaction.state.log.replication.factor") => null,
+        (InternalTopics.Offsets, "min.insync.replicas") or (InternalTopics.Transactions, "transaction.state.log.min.isr") =>
+            topic with { MinInsyncReplicas = int.Parse(Value, CultureInfo.InvariantCulture) },
+        _ => topic,
     };
 }
 
@@ -62,7 +72,8 @@ internal sealed record CleanElections() : Change(Remedies.DisableUncleanElection
 /// <summary>Brokers get their zone as <c>broker.rack</c>.</summary>
 internal sealed record RackAwareness() : Change(Remedies.TurnOnRacks, "rack awareness")
 {
-    public override Topology Apply(Topology topology) => topology with { Kafka = topology.Kafka! with { Racks = true } };
+    public override Topology Apply(Topology topology) =>
+        topology with { Kafka = topology.Kafka! with { Racks = true, RackNames = new Dictionary<string, string>() } };
 }
 
 /// <summary>Every producer waits for all in-sync replicas.</summary>

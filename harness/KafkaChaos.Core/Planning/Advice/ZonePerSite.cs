@@ -6,9 +6,6 @@ namespace KafkaChaos.Planning;
 /// <remarks>Unlike a placement of the user's topics, this also holds for the topics that Kafka creates by itself.</remarks>
 internal sealed record ZonePerSite() : Change("Keep the brokers of each site in one zone.", "one zone in each site")
 {
-    public static bool Changes(Topology topology) =>
-        topology.Brokers.DistinctBy(broker => broker.Zone).Count() > topology.Brokers.DistinctBy(topology.DomainOf).Count();
-
     public override Topology Apply(Topology topology)
     {
         var zones = topology.Brokers.DistinctBy(topology.DomainOf).ToDictionary(topology.DomainOf, broker => broker.Zone);

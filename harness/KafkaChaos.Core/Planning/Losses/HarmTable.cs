@@ -63,7 +63,7 @@ internal sealed class HarmTable(Topology topology, TopicAcks acks)
 
     private static Survivors LeftIn(Circumstances now) => new(now.Replicas - now.Hit.Most, now.Replicas);
 
-    private IEnumerable<LostPlace> PlacesOf(Unit unit) =>
+    public IEnumerable<LostPlace> PlacesOf(Unit unit) =>
         from node in topology.Visible
         where unit != Unit.Domain || !topology.Unknown.Contains(Unit.Domain)
         group node.Name by topology.PlaceOf(node, unit) into nodes

@@ -24,6 +24,9 @@ internal sealed class PlaceHarms(Topology topology, TopicAcks acks, IReadOnlyLis
     /// <summary>The harms of losing these nodes; null if no single place has them all.</summary>
     public List<AcceptedHarm>? Of(IReadOnlyList<string> nodes) => _table.PlaceOf(nodes) is { } place ? _table.Of(place) : null;
 
+    /// <summary>The harms of losing each place of one kind, without those of the smaller places in it.</summary>
+    public IEnumerable<AcceptedHarm> OfEach(Unit unit) => _table.PlacesOf(unit).SelectMany(_table.Of);
+
     public bool IsAccepted(AcceptedHarm harm) => _lines[harm.Subject].Any(line => Covers(line, harm));
 
     /// <summary>Whether the plan has a harm that a line would accept, whatever its last day is.</summary>

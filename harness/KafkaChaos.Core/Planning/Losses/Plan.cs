@@ -95,8 +95,11 @@ internal sealed record Plan(
 
     internal TopicAcks TopicAcks { get; init; } = Acks;
 
-    /// <summary>What to change; null if nothing does harm, or nothing is known to help.</summary>
-    internal string? Advice { get; init; }
+    /// <summary>What to change, so that any one site can be lost.</summary>
+    internal TargetLayout Target { get; init; } = null!;
+
+    /// <inheritdoc cref="TargetLayout.Sentence"/>
+    internal string? Advice => Target.Sentence;
 
     /// <summary>How many partitions each loss takes, where the topology says which brokers have their replicas.</summary>
     public IReadOnlyList<PartitionLoss> Partitions { get; init; } = [];
@@ -109,12 +112,6 @@ internal sealed record Plan(
 
     /// <summary>The note that says how long a failover takes; null if writing survives no broker's loss.</summary>
     internal string? Pause { get; init; }
-
-    /// <summary>The note that says whether a lost quorum can be rebuilt; null if no site's loss ends it.</summary>
-    internal string? Rebuild { get; init; }
-
-    /// <summary>The notes on a rebuild, on the pause, and on how the load on the remaining brokers grows.</summary>
-    internal IReadOnlyList<string> LoadNotes { get; init; } = [];
 }
 
 /// <summary>Which losses of several at once a plan looks at.</summary>

@@ -2,15 +2,14 @@ using KafkaChaos.Model;
 
 namespace KafkaChaos.Planning;
 
-/// <summary>What a plan comes to: what you can lose, what you can't, and what to change.</summary>
+/// <summary>What a plan comes to: what you can lose, and what you can't.</summary>
 internal static class PlanAnswer
 {
     // Whoever reads only a few lines must have read it.
     private const int MostEffects = 2;
 
     /// <returns>One sentence each; empty where there is nothing to lose.</returns>
-    public static IReadOnlyList<string> Of(
-        Topology topology, IReadOnlyList<PlanRow> rows, IReadOnlyList<PlanCount> counts, IReadOnlyList<Change> advice)
+    public static IReadOnlyList<string> Of(Topology topology, IReadOnlyList<PlanRow> rows, IReadOnlyList<PlanCount> counts)
     {
         var names = new LossNames(rows, counts);
         var you = topology.UnknownValues.HasAny(Deciding.Zones) ? "In the assumed zones, you" : "You";
@@ -31,7 +30,6 @@ internal static class PlanAnswer
             .. Records(names, single),
             .. Several(counts, LossKind.Pair, "Two losses at once", "pairs of"),
             .. Several(counts, LossKind.WhileRestarting, "A loss while another node restarts", "losses of"),
-            .. new[] { AdviceOf(rows, advice) }.OfType<string>(),
         ];
     }
 
@@ -77,12 +75,6 @@ internal static class PlanAnswer
 
         return lines.Count < 3 ? [.. lines, condition] : [$"{lines[0]} {lines[1]}", lines[2], condition];
     }
-
-    /// <inheritdoc cref="Plan.Advice"/>
-    public static string? AdviceOf(IReadOnlyList<PlanRow> rows, IReadOnlyList<Change> advice) =>
-        advice.Count == 0 || rows.All(LossEffect.IsHarmless)
-            ? null
-            : $"To survive more, {string.Join("; ", advice.Select(change => Remedies.Clause(change.Remedy)))}.";
 
     // The loss of a machine is certain, and must not hide behind the name of a zone that is only assumed.
     private static IEnumerable<IReadOnlyList<PlanRow>> CertainFirst(Topology topology, IReadOnlyList<PlanRow> rows) => rows

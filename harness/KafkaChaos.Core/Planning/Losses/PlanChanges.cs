@@ -2,7 +2,7 @@ using KafkaChaos.Model;
 
 namespace KafkaChaos.Planning;
 
-/// <summary>What would let a topology survive the loss of a machine or a site, and what would not.</summary>
+/// <summary>The rules for what would let a topology survive the loss of a machine or a site, and what would not.</summary>
 internal sealed class PlanChanges(Topology topology, TopicAcks acks, IReadOnlyList<PlanRow> domains)
 {
     private const int Sites = NodeSpread.Sites;
@@ -25,11 +25,9 @@ internal sealed class PlanChanges(Topology topology, TopicAcks acks, IReadOnlyLi
         ? $"{Names.And(witnesses)} is a witness: it has a vote and no broker. It keeps the quorum if another site is lost. It holds no replica, so it protects no records."
         : null;
 
-    public IReadOnlyList<Change> All => field ??= WithPlacement([.. Find()]).ConvertAll(WithCondition);
-
     private LossTable Table => field ??= new(topology, acks);
 
-    /// <summary>The changes of somebody who follows a plan, and plans again until it advises nothing new.</summary>
+    /// <summary>The changes of somebody who follows the rules until they advise nothing new. They name no node.</summary>
     public static IReadOnlyList<Change> Followed(Topology topology, TopicAcks acks)
     {
         var changes = new List<Change>();
@@ -37,11 +35,29 @@ internal sealed class PlanChanges(Topology topology, TopicAcks acks, IReadOnlyLi
         {
             before = changes.Count;
             var layout = Change.Of(changes).Apply(topology);
-            var advised = new PlanChanges(layout, acks, SiteLosses(layout, acks)).All.SelectMany(change => change.Parts);
+            var advised = new PlanChanges(layout, acks, SiteLosses(layout, acks)).Find().SelectMany(change => change.Parts);
             changes = [.. changes.UnionBy(advised, change => change.Remedy)];
         }
 
         return changes;
+    }
+
+    /// <summary>The next changes that move no node to another zone.</summary>
+    public static IEnumerable<Change> OfSettings(Topology topology, TopicAcks acks)
+    {
+        var rules = new PlanChanges(topology, acks, SiteLosses(topology, acks));
+        foreach (var change in rules.Find().Where(change => change.Parts.Count > 0))
+        {
+            if (!change.Parts.Any(part => part is NodeSpread or ZonePerSite))
+            {
+                yield return change;
+            }
+        }
+
+        if (rules.OfTransactions() is { } ofTransactions)
+        {
+            yield return ofTransactions;
+        }
     }
 
     private IEnumerable<Change> Find()
@@ -59,7 +75,7 @@ internal sealed class PlanChanges(Topology topology, TopicAcks acks, IReadOnlyLi
 
         if (_fatal.Count > 0 && _voters.Count >= Sites)
         {
-            yield return Advise(Split(), $"Without {Names.Or(_fatal.Select(row => row.Name))}, too few votes are left.", SpreadVoters());
+            yield return Change.Of(SpreadVoters());
         }
 
         if (_weak.Count > 0 && (_brokers.Count < Sites ? OfCountsAfter(ofSites!) : OfReplicas()) is { } ofReplicas)
@@ -76,49 +92,6 @@ internal sealed class PlanChanges(Topology topology, TopicAcks acks, IReadOnlyLi
         {
             yield return AcksAll.For(acks.Load) with { Why = "Without acks=all, replicas don't protect acknowledged records." };
         }
-    }
-
-    // More sites or replicas help only if Kafka then keeps the replicas of a partition in different sites.
-    private List<Change> WithPlacement(List<Change> changes)
-    {
-        if (changes.Count == 0)
-        {
-            return changes;
-        }
-
-        var layout = Change.Of(changes).Apply(topology);
-        if (layout.Kafka is not { Racks: false } && !ZonePerSite.Changes(layout))
-        {
-            return changes;
-        }
-
-        var placement = new PlanChanges(layout, acks, SiteLosses(layout, acks)).Find()
-            .FirstOrDefault(change => change.Parts.Any(part => part is RackAwareness or ZonePerSite));
-        return placement is null || changes.Exists(change => change.Remedy == placement.Remedy)
-            ? changes
-            : WithPlacement([.. changes, placement]);
-    }
-
-    // Brokers that move into one zone fail with it, so a team that takes only this step may be worse off than before.
-    private Change WithCondition(Change change)
-    {
-        if (change.Parts.OfType<ZonePerSite>().FirstOrDefault() is not { } zones)
-        {
-            return change;
-        }
-
-        var fatal = HarmfulZones(zones.Apply(topology)).Except(HarmfulZones(topology)).ToList();
-        var condition = $"but only after the rest: alone, that makes losing zone {Names.Or(fatal)} unsafe";
-        return fatal.Count == 0 ? change : change with { Remedy = $"{change.Remedy.TrimEnd('.')}, {condition}." };
-    }
-
-    private IEnumerable<string> HarmfulZones(Topology layout)
-    {
-        var table = new LossTable(layout, acks);
-        return
-            from zone in layout.Nodes.GroupBy(node => node.Zone, node => node.Name)
-            where !LossEffect.IsHarmless(table.Row(LossKind.Single, Unit.Zone, zone.Key, [.. zone], 1))
-            select zone.Key;
     }
 
     /// <summary>What protects records, but costs more than a better place for replicas.</summary>
@@ -155,46 +128,25 @@ internal sealed class PlanChanges(Topology topology, TopicAcks acks, IReadOnlyLi
         var needsBrokers = _weak.Count > 0 && _brokers.Count < Sites;
         if (_fatal.Count == 0 || _voters.Count >= Sites)
         {
-            return needsBrokers ? AdviseSpread("brokers", WhyBrokers(), SpreadBrokers(topology)) : null;
+            return needsBrokers ? Change.Of(SpreadBrokers(topology)) : null;
         }
 
         var voters = SpreadVoters();
         if (!needsBrokers)
         {
-            return AdviseSpread("voters", WhyVoters(), voters);
+            return Change.Of(voters);
         }
 
         // A combined node takes its broker along.
         var movesBrokers = voters is not null && topology.Brokers.Any(broker => voters.Moved.ContainsKey(broker.Name));
         var brokers = SpreadBrokers(movesBrokers ? voters!.Apply(topology) : topology);
-        return Advise("spread the voters and brokers over three sites", $"{WhyVoters()} {WhyBrokers()}", voters, brokers);
+        return Change.Of(voters, brokers);
     }
-
-    // A plan names the same move as a run does, but not between zones that are only assumed.
-    private Change AdviseSpread(string nodes, string why, NodeSpread? spread) =>
-        spread is { HasOneRoute: true } && topology.Unknown.Count == 0
-            ? spread with { Why = why }
-            : Advise($"spread the {nodes} over three sites", why, spread);
-
-    private string WhyVoters() =>
-        $"{(_voters.Count == 1 ? $"All voters are in {_voters[0]}" : "With voters in only two sites, losing the one with the majority stops the quorum")}. {Names.Sentence(Split())} One site may have a witness: a voter without a broker. It holds no replica, so it doesn't help min.insync.replicas.";
-
-    private string WhyBrokers() => _brokers.Count == 1
-        ? $"All brokers are in {_brokers[0]}, so its loss takes every replica. Put brokers in three sites, with replication 3 and min.insync.replicas 2."
-        : "With brokers in only two sites, you can keep writing or keep every record, not both. Put a replica in each of three sites, with replication 3 and min.insync.replicas 2.";
 
     private NodeSpread? SpreadVoters() =>
         topology.ZooKeeper is { Groups.Count: > 0 } ? null : NodeSpread.Of(topology, ofVoters: true, NodeSpread.VotersInSites(topology));
 
     private static NodeSpread? SpreadBrokers(Topology layout) => NodeSpread.Of(layout, ofVoters: false, Sites);
-
-    // Votes that weigh differently are for their owner to divide.
-    private string Split()
-    {
-        var voters = NodeSpread.VotersInSites(topology);
-        return topology.ZooKeeper is { Groups.Count: > 0 } ? "divide the groups' votes so that no site is needed for a quorum"
-            : $"use {voters} voters, at most {voters - Quorum.Majority(voters)} in each site";
-    }
 
     private List<TopicLayout> WeakTopics()
     {
@@ -205,13 +157,13 @@ internal sealed class PlanChanges(Topology topology, TopicAcks acks, IReadOnlyLi
     private Change? OfCountsAfter(Change spread)
     {
         var layout = spread.Apply(topology);
-        return OfCounts(new PlanChanges(layout, Acks.All, SiteLosses(layout, Acks.All)).WeakTopics());
+        return UsualReplicas(topology, new PlanChanges(layout, Acks.All, SiteLosses(layout, Acks.All)).WeakTopics());
     }
 
     private Change OfReplicas()
     {
         var weak = WeakTopics();
-        if (OfCounts(weak) is { } ofCounts)
+        if (UsualReplicas(topology, weak) is { } ofCounts)
         {
             return ofCounts;
         }
@@ -220,7 +172,9 @@ internal sealed class PlanChanges(Topology topology, TopicAcks acks, IReadOnlyLi
         var unclean = weak.FindAll(topic => settings.HasUncleanElectionsWith(topic.UncleanElections));
         if (unclean.Count == 0)
         {
-            return OfPlacement(NamesOf(weak), isPlaced: weak.TrueForAll(topic => topic.Placement is not null));
+            // Those that Kafka places must not keep the advice for the others back.
+            var placed = weak.FindAll(topic => topic.Placement is not null);
+            return OfPlacement(NamesOf(topology, placed), [.. placed.Select(topic => topic.Name)], isPlaced: placed.Count > 0);
         }
 
         var own = unclean.Where(topic => topic.UncleanElections == true).Select(topic => topic.Name).ToList();
@@ -230,7 +184,8 @@ internal sealed class PlanChanges(Topology topology, TopicAcks acks, IReadOnlyLi
             new CleanElections());
     }
 
-    private Change? OfCounts(List<TopicLayout> weak)
+    /// <summary>Replication 3 and min.insync.replicas 2; null if the topics have that.</summary>
+    public static Change? UsualReplicas(Topology topology, List<TopicLayout> weak)
     {
         var unusual = weak.Where(topic => topic is not { Replication: 3, MinInsyncReplicas: 2 }).ToList();
         if (unusual.Count == 0)
@@ -241,16 +196,16 @@ internal sealed class PlanChanges(Topology topology, TopicAcks acks, IReadOnlyLi
         var count = ReplicaCount.Exactly(3, 2, unusual).For(unusual, topology);
         var told = topology.HasUnknownTopics ? new ReplicaCount(3, 2) : count;
         return Advise(
-            Remedies.Clause(Remedies.GiveReplicas(NamesOf(unusual), told.Replication, told.MinInSync)),
+            Remedies.Clause(Remedies.GiveReplicas(NamesOf(topology, unusual), told.Replication, told.MinInSync)),
             "Then a partition can lose any one replica: two are left, which is enough to write, "
                 + "and an acknowledged record is on one of them.",
             count);
     }
 
-    private string NamesOf(List<TopicLayout> topics) =>
+    private static string NamesOf(Topology topology, List<TopicLayout> topics) =>
         topology.HasUnknownTopics ? "your topics" : ReplicaCount.NamesOf(topics);
 
-    private Change OfPlacement(string names, bool isPlaced)
+    private Change OfPlacement(string names, HashSet<string> topics, bool isPlaced)
     {
         if (isPlaced)
         {
@@ -258,21 +213,21 @@ internal sealed class PlanChanges(Topology topology, TopicAcks acks, IReadOnlyLi
             return Advise(
                 $"move replicas of {names} to other sites{how}",
                 "One site holds too many replicas of a partition.",
-                new ReplicaSpread());
+                new ReplicaSpread { Topics = topics });
         }
 
-        var zones = new ZonePerSite();
-        return topology.Kafka is { Racks: false }
-            ? Advise(
+        return topology.Kafka switch
+        {
+            { Racks: false } => Advise(
                 "turn on rack awareness",
                 "Without broker.rack, Kafka may put all replicas of a partition into one zone.",
-                new RackAwareness())
-            : Advise(
-                Remedies.Clause(zones.Remedy),
-                $"Kafka spreads replicas over zones, not sites, so a site with several zones can hold too many replicas "
-                    + $"of {names}. An explicit placement helps, too.",
-                new ReplicaSpread(),
-                zones);
+                new RackAwareness()),
+            { RackNames.Count: > 0 } => Advise(
+                "give each broker its zone as broker.rack",
+                "Kafka spreads replicas over racks, and yours don't keep them in different sites.",
+                new RackAwareness()),
+            _ => Change.Of(new ReplicaSpread(), new ZonePerSite()),
+        };
     }
 
     // Consumer groups depend on a topic that Kafka creates by settings of its own, whatever the other topics have.
@@ -321,8 +276,38 @@ internal sealed class PlanChanges(Topology topology, TopicAcks acks, IReadOnlyLi
 
         // With weak topics, the advice on their placement comes first.
         return _weak.Count > 0 ? null
-            : _brokers.Count < Sites ? AdviseSpread("brokers", WhyBrokers(), SpreadBrokers(topology))
-            : OfPlacement(offsets.Topics[0], isPlaced: offsets.Placed is not null);
+            : _brokers.Count < Sites ? SpreadBrokers(topology)
+            : OfPlacement(offsets.Topics[0], [offsets.Topics[0]], isPlaced: offsets.Placed is not null);
+    }
+
+    private Change? OfTransactions()
+    {
+        if (domains.All(KeepsTransactions))
+        {
+            return null;
+        }
+
+        var own = Table.Transactions!;
+        var spread = OfPlacement(own.Topics[0], [own.Topics[0]], isPlaced: true);
+        if (own.Placed is not null && SiteLosses(spread.Apply(topology), acks).TrueForAll(KeepsTransactions))
+        {
+            return spread;
+        }
+
+        var minimum = BrokerSetting.Of("transaction.state.log.min.isr", 2);
+        var (three, four) = (BrokerSetting.TransactionReplicas(Sites), BrokerSetting.TransactionReplicas(Sites + 1));
+        BrokerSetting[][] ways = [[minimum], [three], [three, minimum], [four], [four, minimum]];
+        var helpful =
+            from way in ways
+            where SiteLosses(Change.Of(way).Apply(topology), acks).TrueForAll(KeepsTransactions)
+            select Advise(
+                $"for transactions, set {Names.And(way.Select(setting => $"{setting.Name} to {setting.Value}"))}",
+                "They keep their state in __transaction_state. If that topic exists already, change it, too.",
+                way);
+        return helpful.FirstOrDefault();
+
+        static bool KeepsTransactions(PlanRow row) =>
+            row is not { Transactions.Answer: not Answer.Yes, Quorum: not { Answer: not Answer.Yes } };
     }
 
     private bool KeepsGroups(Change change) =>

@@ -8,14 +8,15 @@ internal static class PlanMeaning
     /// <param name="topology">What is planned.</param>
     /// <param name="answer">The plan's.</param>
     /// <param name="domains">The loss of each.</param>
-    /// <param name="advice">Of the topology.</param>
+    /// <param name="advice">The rules for the topology.</param>
+    /// <param name="target">What to aim for.</param>
     public static IReadOnlyList<string> Of(
-        Topology topology, IReadOnlyList<string> answer, IReadOnlyList<PlanRow> domains, PlanChanges advice) =>
+        Topology topology, IReadOnlyList<string> answer, IReadOnlyList<PlanRow> domains, PlanChanges advice, TargetLayout target) =>
         domains.Count == 0 ? [] :
         [
             string.Join(" ", answer),
             .. domains.Select(Paragraph),
-            .. advice.All.Select(change => $"{change.Remedy} {change.Why}"),
+            .. target.Steps.Where(step => step.Why is not null).Select(step => $"{step.Remedy} {step.Why}"),
             .. new[] { advice.Witness, CanFlushHelp(topology) ? advice.Flush : null }.OfType<string>(),
         ];
 

@@ -12,11 +12,8 @@ internal static class PlanWarnings
         .. Session(topology), .. Kafka(topology, acks), .. Releases(topology), .. HardwareAdvice.Of(topology),
     ];
 
-    /// <summary>Those that may explain why a loss does harm.</summary>
-    public static IEnumerable<string> OfHarm(Topology topology, TopicAcks acks) =>
-        [.. ControllerMinimum(topology), .. Kafka(topology, acks)];
-
-    private static IEnumerable<string> ControllerMinimum(Topology topology)
+    /// <summary>Whoever follows advice on min.insync.replicas must know this.</summary>
+    public static IEnumerable<string> ControllerMinimum(Topology topology)
     {
         if (topology.Kafka is { HasEligibleLeaders: true } && MinimumConflict.Of(topology) is { } conflict)
         {

@@ -44,13 +44,14 @@ internal static class Plans
 
         // No change of the layout makes up for the storage, so the advice is for disks that last.
         var advice = new PlanChanges(topology, acks, single.FindAll(row => row.Unit == Unit.Domain));
-        var shared = new SharedFolders(topology);
-        rows = rows.ConvertAll(row => shared.Apply(row, table)).ConvertAll(new VolatileData(topology).Apply);
+        var target = new TargetLayout(topology, new(acks));
+        rows = WithStorage(topology, table, rows);
         var domains = rows.FindAll(row => row is { Kind: LossKind.Single, Unit: Unit.Domain });
         IReadOnlyList<string> answer =
         [
             .. topology.HidesVoters ? ["If the quorum survives, this holds:"] : Array.Empty<string>(),
-            .. PlanAnswer.Of(topology, rows, counts, advice.All),
+            .. PlanAnswer.Of(topology, rows, counts),
+            .. new[] { target.Sentence }.OfType<string>(),
             .. UnknownPlaces.SharedSites(topology, table),
             .. UnknownPlaces.OfPlan(topology),
         ];
@@ -59,17 +60,15 @@ internal static class Plans
         var rebuild = RebuildOutlook.Of(topology);
         var ofLoad = new[] { rebuild, pause, new LoadGrowth(topology).Describe(single) }.OfType<string>().ToList();
         List<string> notes = [.. warnings, .. ofLoad, .. PlanNotes.Of(topology, acks)];
-        return new Plan(name, acks.Weakest, table.Topics, notes, rows, counts, PlanMeaning.Of(topology, answer, domains, advice))
+        return new Plan(name, acks.Weakest, table.Topics, notes, rows, counts, PlanMeaning.Of(topology, answer, domains, advice, target))
         {
             TopicAcks = acks,
             Answer = answer,
-            Advice = PlanAnswer.AdviceOf(single, advice.All),
+            Target = target,
             Partitions = PartitionLoss.Of(topology, single, acks),
             Links = LinkLoss.All(topology, acks, table, looked),
             Warnings = warnings,
-            LoadNotes = ofLoad,
             Pause = pause,
-            Rebuild = rebuild,
         };
 
         void Add(LossKind kind, Unit unit, IEnumerable<(PlanRow Row, bool Said)> found)
@@ -107,6 +106,19 @@ internal static class Plans
                ShortName = loss.Unit == Unit.Domain ? ShortNameOfSite(topology, member.Nodes[0]) : null,
            },
     ];
+
+    /// <summary>The same, with the harm that shared folders and storage which doesn't last add.</summary>
+    internal static List<PlanRow> WithStorage(Topology topology, TopicAcks acks)
+    {
+        var table = new LossTable(topology, acks);
+        return WithStorage(topology, table, SingleLosses(topology, table));
+    }
+
+    private static List<PlanRow> WithStorage(Topology topology, LossTable table, List<PlanRow> rows)
+    {
+        var shared = new SharedFolders(topology);
+        return rows.ConvertAll(row => shared.Apply(row, table)).ConvertAll(new VolatileData(topology).Apply);
+    }
 
     private static IEnumerable<(PlanRow Row, bool Said)> Pairs(
         IReadOnlyList<Loss> losses, LossTable table, Dictionary<(Unit Unit, string Name), int[]> parts)
@@ -152,7 +164,7 @@ internal static class Plans
         }
     }
 
-    private static string RoleOf(Node node) => node switch
+    internal static string RoleOf(Node node) => node switch
     {
         { Kind: NodeKind.ZooKeeper } => "ZooKeeper node",
         { IsBroker: true } => "broker",

@@ -23,7 +23,7 @@ internal sealed class ConfirmedValueTests : IDisposable
         var (code, screen) = await _team.AnswerAsync(Init, ("min.insync.replicas=VALUE", "min.insync.replicas=2"));
 
         Assert.That(code, Is.Zero, screen);
-        Assert.That(await _team.TypeAsync(Gate), Does.Match(@"min\.insync\.replicas +2 +--confirm"));
+        Assert.That(await _team.TypeAsync($"{Gate} -v"), Does.Match(@"min\.insync\.replicas +2 +--confirm"));
     }
 
     [TestCase(2, 0)]

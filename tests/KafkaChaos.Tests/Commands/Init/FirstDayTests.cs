@@ -31,11 +31,11 @@ public sealed class FirstDayTests
 
             """));
 
-        var green = await repository.TypeAsync(TeamRepository.Gate);
+        var green = await repository.TypeAsync($"{TeamRepository.Gate} -v");
         Assert.That(green, Does.StartWith("Apart from what is accepted, my-cluster survives the loss of any one site."));
         Assert.That(green, Does.Contain($"Accepted: {Outage}, with 1 of 3").And.Contain($"Accepted: {PossibleLoss}"));
 
-        var red = await repository.TryAsync($"cp topics.txt .before; {HarmfulEdit}; {TeamRepository.Gate}");
+        var red = await repository.TryAsync($"cp topics.txt .before; {HarmfulEdit}; {TeamRepository.Gate} -v");
         Assert.That(red.Code, Is.EqualTo(1), red.Output);
         Assert.That(red.Output, Does.Contain("Not accepted: parcel.scans stops without any node").And.Contain($"Accepted: {Outage}"));
 
@@ -153,7 +153,7 @@ public sealed class FirstDayTests
 
         Assert.That(code, Is.EqualTo(1), gate);
         Assert.That(gate, Does.Contain("add 1 broker: catch should have 3 replicas").And.Not.Contain("replication 3"));
-        Assert.That(gate, Does.Contain("--topics; limited by the number of brokers"));
+        Assert.That((await repository.TryAsync($"{Gate} -v")).Output, Does.Contain("--topics; limited by the number of brokers"));
         await repository.TypeAsync($"mv .bus3 hosts/bus3; {Gate}");
     }
 
@@ -346,7 +346,7 @@ public sealed class FirstDayTests
         using var repository = new TeamRepository().With(("compose.yaml", TeamRepository.Combined()), ("topics.sh", Script));
         await repository.TypeAsync($"{Init} {TeamRepository.Places} --topics events:3:3:2 --accept-harm");
 
-        var gate = await repository.TypeAsync($"sed -i '1i # Our topics.' topics.sh; {TeamRepository.Gate}");
+        var gate = await repository.TypeAsync($"sed -i '1i # Our topics.' topics.sh; {TeamRepository.Gate} -v");
 
         Assert.That(gate, Does.Contain("Accepted: topic-in-topics.sh-with-replicas-1 stops").And.Not.Contain("No longer needed"));
     }

@@ -57,7 +57,7 @@ internal sealed class OwnClientTests : IDisposable
     [Test]
     public async Task Gate_WithTheAcceptedLine_FailsOnlyForAShorterTimeout()
     {
-        var accepted = await _team.TypeAsync($"{Init} --accept-harm >/dev/null; {Gate}");
+        var accepted = await _team.TypeAsync($"{Init} --accept-harm >/dev/null; {Gate} -v");
         var (code, shorter) = await _team.TryAsync($"{TimeoutOf(12_000)}; {Gate}");
         var repaired = await _team.TypeAsync($"{TimeoutOf(120_000)}; {Gate}");
 

@@ -1,6 +1,7 @@
 using KafkaChaos.Model;
 using KafkaChaos.Planning;
 using KafkaChaos.Scenarios;
+using KafkaChaos.Tests.Planning;
 using KafkaChaos.Tool;
 using NUnit.Framework;
 
@@ -10,70 +11,87 @@ internal sealed class AdvisedLayoutTests
 {
     [TestCase("six-servers-in-a-and-b")]
     [TestCase("three-zones-kraft")]
-    public void Layout_AsAdvised_HasTheBestPlacementAndKeepsItsSettings(string name)
+    public void Layout_WithGivenNumbers_HasThemAndKeepsItsSettings(string name)
     {
         var layout = Layout.Read(Path.Combine(Repository.Root, "scenarios", "topologies", $"{name}.yaml"), out _)!;
         var today = layout.Read();
-        var advice = Advisor.Advise(new AdviceQuestion(today.Zones, 3, 4, 4, 2), 1);
+        var target = new TargetLayout(today, new(Acks.All) { Voters = 5, Brokers = 4, Replicas = new(4, 2) { MayLower = true } });
 
-        var wanted = ScenarioReader.ReadTopologyText(AdvisedLayout.Of(layout, advice), "wanted.yaml").Topology!;
+        var wanted = ScenarioReader.ReadTopologyText(AdvisedLayout.Of(layout, target), "wanted.yaml").Topology!;
 
-        Assert.That(
-            advice.Best[0].Shares.Select(share => (VotersIn(share.Zone), wanted.Brokers.Count(node => node.Zone == share.Zone))),
-            Is.EqualTo(advice.Best[0].Shares.Select(share => (share.Voters, share.Brokers))));
+        Assert.That((wanted.Members.Count(), wanted.Brokers.Count()), Is.EqualTo((5, 4)));
         Assert.That(wanted.Topics.Single(), Has.Property(nameof(TopicLayout.Replication)).EqualTo(4));
-        Assert.That(wanted.Kafka!.Settings, Is.EquivalentTo(today.Kafka!.Settings));
-
-        int VotersIn(string zone) => wanted.Members.Count(node => node.Zone == zone);
+        Assert.That(wanted.Kafka!.Settings, Is.SupersetOf(today.Kafka!.Settings));
     }
 
     [Test, BothTiers]
-    public void Advice_OnRandomLayouts_PromisesNoMoreThanThePlanOfItsResult()
+    public void Layout_AsWrittenForRandomTopologies_SurvivesAndGetsNoFurtherAdvice()
     {
-        var (random, promises, limited) = (new Random(64), 0, 0);
-        for (var round = 0; round < RandomCases.Of(300); round++)
+        var random = new Random(64);
+        for (var round = 0; round < RandomCases.Of(400); round++)
         {
             var layout = RandomLayout(random);
-            var (today, replicas) = (layout.Read(), random.Next(1, 5));
-            var question = new AdviceQuestion(today.Zones, (2 * random.Next(3)) + 1, replicas + random.Next(3), replicas, random.Next(replicas) + 1);
-            var advice = Advisor.Advise(question with { Today = today }, 1);
-            var text = AdvisedLayout.Of(layout, advice);
+            var target = new TargetLayout(layout.Read(), new(Acks.All));
+
+            var text = AdvisedLayout.Of(layout, target);
+
             var wanted = TeamLayouts.Parse(text).Read();
-            foreach (var row in Plans.Of("wanted", wanted, Acks.All, new(false, false)).Rows.Where(row => row.Unit is Unit.Zone or Unit.Domain))
-            {
-                var place = wanted.PlaceOf(wanted.NodeNamed(row.Nodes[0]), row.Unit);
-                var promise = (row.Unit == Unit.Zone ? advice.Best[0].Zones : advice.Best[0].Domains).Single(loss => loss.Lost == place);
-                Assert.That(promise.Quorum && row.Quorum!.Answer != Answer.Yes, Is.False, text);
-                Assert.That(promise.Writable ? LossEffect.Stops(row) : null, Is.Null, text);
-                Assert.That(promise.PowerSafe && LossEffect.LosesRecords(row, byKill: false), Is.False, text);
-                promises += promise is { Writable: true, PowerSafe: true } ? 1 : 0;
-            }
-
-            limited += advice.Answer.SequenceEqual(Advisor.Advise(question, 1).Answer) ? 0 : 1;
+            var story = $"{YamlText.Of(layout.Topology)}\n{target.Sentence}\n{text}";
+            Assert.That(SurvivalDemand.Of(wanted, wanted.Plan(), Unit.Domain).Reasons, Is.Empty, story);
+            Assert.That(wanted.Plan().Advice, Is.Null, story);
         }
-
-        Assert.That((int[])[promises, limited], Is.All.GreaterThan(RandomCases.Of(20)), "The topologies must show both cases.");
     }
 
-    [TestCase("unclean.leader.election.enable", "true")]
-    [TestCase("offsets.topic.replication.factor", "1")]
-    public void Advice_ThatASettingSpoils_NamesIt(string setting, string value)
+    [Test, BothTiers]
+    public void Advice_WithRandomNumbers_KeepsThemAndPromisesOnlyWhatThePlanOfItsFileSays()
     {
-        var today = TeamLayouts.Wanted(TeamLayouts.KRaft).Read();
-        today = today with { Kafka = today.Kafka! with { Settings = new Dictionary<string, string> { [setting] = value } } };
+        var (random, promises, remainders) = (new Random(65), 0, 0);
+        for (var round = 0; round < RandomCases.Of(400); round++)
+        {
+            var (layout, replicas) = (RandomLayout(random), random.Next(2, 5));
+            var question = new TargetQuestion(Acks.All)
+            {
+                Voters = (2 * random.Next(4)) + 1,
+                Brokers = replicas + random.Next(4),
+                Replicas = new(replicas, Math.Max(2, random.Next(replicas))) { MayLower = true },
+            };
+            var target = new TargetLayout(layout.Read(), question);
 
-        var advice = Advisor.Advise(new AdviceQuestion(today.Zones, 3, 3, 3, 2) { Today = today }, 1);
+            var text = AdvisedLayout.Of(layout, target);
 
-        Assert.That(advice.Answer, Has.None.Contains("you can lose").And.One.Contains(setting));
+            var wanted = TeamLayouts.Parse(text).Read();
+            var numbers = (wanted.Members.Count(), wanted.Brokers.Count(), wanted.Topics[0].Replication);
+            Assert.That(numbers, Is.EqualTo((question.Voters, question.Brokers, replicas)), text);
+            Assert.That(target.Remainder is not null || wanted.Plan().Rows.All(LossEffect.IsHarmless), $"{target.Sentence}\n{text}");
+            (promises, remainders) = target.Remainder is null ? (promises + 1, remainders) : (promises, remainders + 1);
+        }
+
+        Assert.That((int[])[promises, remainders], Is.All.GreaterThan(RandomCases.Of(20)), "The topologies must show both cases.");
+    }
+
+    [TestCase(4, 3, 3, 2, "voters: given 4, expected an odd number")]
+    [TestCase(3, 2, 3, 2, "brokers: given 2, expected 3 to 999, because")]
+    [TestCase(3, 3, 3, 4, "min-insync: given 4, expected 1 to 3")]
+    [TestCase(3, 3, 0, 1, "replication: given 0, expected at least 1")]
+    public void Number_ThatIsWrong_IsNamedWithWhatIsExpected(int voters, int brokers, int replication, int minInsync, string message)
+    {
+        var question = new TargetQuestion(Acks.All) { Voters = voters, Brokers = brokers, Replicas = new(replication, minInsync) };
+
+        Assert.That(AdviseVerb.ProblemsOf(question, Sketch.Of("a=x:3/3", Sketch.Topic(3, 2))), Has.Some.StartWith(message));
     }
 
     private static Layout RandomLayout(Random random)
     {
         var isKRaft = random.Next(2) == 0;
         var sites = "abcd".GroupBy(_ => random.Next(6)).Select(site => $"s{site.Key}: [{string.Join(", ", site)}]");
+        var voters = isKRaft ? Any("combined", "controllers") : "zookeeper";
         return TeamLayouts.Parse($$"""
             sites: { {{string.Join(", ", sites)}} }
-            zones: { a: { {{(isKRaft ? Any("combined", "controllers") : "zookeeper")}}: 3, kafka: 3 }, b: {}, c: {}, d: {} }
+            zones:
+              a: { {{voters}}: {{Any("1", "2", "3")}}, kafka: 3 }
+              b: { {{voters}}: {{Any("0", "1", "2")}}, kafka: {{Any("0", "1", "2")}} }
+              c: { {{voters}}: {{Any("0", "0", "1")}}, kafka: {{Any("0", "1")}} }
+              d: {}
             {{(isKRaft ? "" : "zookeeper: { version: 3.9.4 }")}}
             kafka:
               version: {{Any("3.6.0", "3.9.2")}}
@@ -83,8 +101,12 @@ internal sealed class AdvisedLayoutTests
                 unclean.leader.election.enable: {{Any("false", "false", "true")}}
                 offsets.topic.replication.factor: {{Any("1", "2", "3", "3")}}
                 min.insync.replicas: {{Any("1", "1", "2", "3")}}
+                transaction.state.log.replication.factor: {{Any("1", "3")}}
+                transaction.state.log.min.isr: {{Any("1", "2", "3")}}
             topics:
               orders: { partitions: 6, replication: 3, min.insync.replicas: 2 }
+              {{Any("", "weak: { partitions: 3, replication: 2, min.insync.replicas: 1 }")}}
+              {{Any("", "old: { min.insync.replicas: 2, placement: [[kafka-a-1, kafka-a-2, kafka-a-3]] }")}}
               {{Any("", "", "__consumer_offsets: { min.insync.replicas: 1, placement: [[kafka-a-1], [kafka-a-3]] }")}}
             """);
 
