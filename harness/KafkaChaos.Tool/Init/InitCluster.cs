@@ -189,7 +189,7 @@ internal sealed class InitCluster
         var canFollow = draft.CanFollow(paths);
 
         // Unless a question may follow them, the warnings come after the answer.
-        Action<string> tell = Prompt.IsPossible ? Prompt.Tell : warning => draft.Notes.Add(SafeText.Line(warning));
+        Action<string> tell = Prompt.IsPossible ? Prompt.Tell : draft.Warnings.Add;
         AnswerOptions.Show(parsed, imported, _ => true, canFollow ? draft.SuitePath : null, tell);
         AskForSiteNames(imported);
         AskToConfirm(imported, areDoubtsShown: true);

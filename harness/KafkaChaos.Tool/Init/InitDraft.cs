@@ -42,6 +42,9 @@ internal sealed class InitDraft(string folder)
     /// <summary>What the user must know or do.</summary>
     public List<string> Notes { get; } = [];
 
+    /// <summary>Those of the import, for the standard error.</summary>
+    public List<string> Warnings { get; } = [];
+
     /// <summary>What needs no action, and the reasons of the notes. It takes <c>--verbose</c>.</summary>
     public List<string> Explanations { get; } = [];
 

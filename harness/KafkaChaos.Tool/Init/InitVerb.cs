@@ -62,7 +62,9 @@ internal static class InitVerb
             }
 
             draft.Notes.Add($"Next, run the suite once:\n  {InitDraft.CommandLine(RunVerb.Name, draft.SuitePath)}");
-            return Show(parsed, draft.Save());
+            var code = Show(parsed, draft.Save());
+            draft.Warnings.ForEach(Prompt.Tell);
+            return code;
         });
         return verb;
     }
