@@ -13,7 +13,9 @@ internal sealed class DecidingTable(Topology topology, IReadOnlyDictionary<Decid
     public Document All() => Of(_ => true);
 
     /// <summary>Those that are unknown, or that the import had to choose or to explain.</summary>
-    public Document Open() => Of(value => _unknown.HasAny(value) || origins.GetValueOrDefault(value)?.Note is not null);
+    public Document Open() => Of(value => _unknown.HasAny(value)
+        || origins.GetValueOrDefault(value)?.Note is not null
+        || (value == Deciding.Release && topology.Original is { HasAssumedRelease: true }));
 
     private Document Of(Func<Deciding, bool> isShown) => new Document().Table(
         ["what", "value", "source"],

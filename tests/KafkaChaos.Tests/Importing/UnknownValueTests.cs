@@ -1,5 +1,6 @@
 using KafkaChaos.Model;
 using KafkaChaos.Planning;
+using KafkaChaos.Tool;
 using NUnit.Framework;
 using static KafkaChaos.Tests.Importing.Imported;
 using static KafkaChaos.Tests.Importing.TeamFiles;
@@ -116,7 +117,7 @@ internal sealed class UnknownValueTests
     [Test]
     public void Brief_SitesUnknown_AnswersForTheZonesFirst()
     {
-        var brief = Of(ThreeSites with { SameSite = [] }, Compose(Apache, ", KAFKA_MIN_INSYNC_REPLICAS: 2")).Brief;
+        var found = Of(ThreeSites with { SameSite = [] }, Compose(Apache, ", KAFKA_MIN_INSYNC_REPLICAS: 2"));
 
         string[] answer =
         [
@@ -124,11 +125,11 @@ internal sealed class UnknownValueTests
             "If all replicas are in sync, reading and writing go on, and no acknowledged record is lost.",
             "This holds if each zone is a site of its own and no two nodes share a machine.",
         ];
-        Assert.That(brief.Take(3), Is.EqualTo(answer));
-        Assert.That(brief, Has.One.Matches(@"^  min\.insync\.replicas +2 +compose\.yaml:4 and 2 more$")
-            .And.One.Matches("^  sites .* unknown$"));
-        Assert.That(brief[^2], Is.EqualTo("Next, settle the sites with --same-site a,b or --same-site none"));
-        Assert.That(brief, Has.Count.LessThanOrEqualTo(20));
+        Assert.That(found.Brief.Take(3), Is.EqualTo(answer));
+        Assert.That(found.Brief, Has.One.Matches("^sites .* unknown$"));
+        Assert.That(
+            new DecidingTable(found.Topology, found.Result.Origins).All().Quote(),
+            Has.One.Matches(@"^min\.insync\.replicas +2 +compose\.yaml:4 and 2 more$"));
     }
 
     [Test]

@@ -137,6 +137,11 @@ internal sealed record ReplicaSpread() : Change(Remedies.SpreadReplicas, "replic
         var brokers = topology.AtLaunch.Brokers.ToList();
         var places = topology.Brokers.ToDictionary(broker => broker.Name, broker => (broker.Zone, Site: topology.DomainOf(broker)));
         var load = rows.SelectMany(row => row).CountBy(name => name).ToDictionary();
+
+        // A plan tries this many times, so it must not look at every broker for every replica.
+        var zones = brokers.Index()
+            .GroupBy(broker => places[broker.Item.Name], broker => (load.GetValueOrDefault(broker.Item.Name), broker.Index))
+            .ToDictionary(zone => zone.Key, zone => new SortedSet<(int Load, int Index)>(zone));
         return [.. rows.Select(row => row.Count < replication ? Extend([.. row]) : [.. row.Take(replication)])];
 
         List<string> Extend(List<string> row)
@@ -144,12 +149,17 @@ internal sealed record ReplicaSpread() : Change(Remedies.SpreadReplicas, "replic
             while (row.Count < Math.Min(replication, brokers.Count))
             {
                 var taken = row.ConvertAll(places.GetValueOrDefault);
-                var next = brokers.Select(broker => broker.Name).Except(row).MinBy(name => (
-                    taken.Count(place => place.Site == places[name].Site),
-                    taken.Count(place => place.Zone == places[name].Zone),
-                    load.GetValueOrDefault(name)))!;
-                row.Add(next);
-                load[next] = load.GetValueOrDefault(next) + 1;
+                var idlest =
+                    from zone in zones
+                    from broker in zone.Value.Where(broker => !row.Contains(brokers[broker.Index].Name)).Take(1)
+                    select (Place: zone.Key, Broker: broker);
+                var (own, next) = idlest.MinBy(choice => (
+                    taken.Count(place => place.Site == choice.Place.Site),
+                    taken.Count(place => place.Zone == choice.Place.Zone),
+                    choice.Broker));
+                row.Add(brokers[next.Index].Name);
+                zones[own].Remove(next);
+                zones[own].Add((next.Load + 1, next.Index));
             }
 
             return row;

@@ -12,7 +12,7 @@ internal sealed record NodeEdit(string Remedy, IReadOnlyList<Node> Before, IRead
 {
     public int Count => Math.Max(Before.Count, After.Count);
 
-    /// <summary>What leads from today's nodes to others: additions, moves, and then removals.</summary>
+    /// <summary>What leads from today's nodes to others: additions, removals, and then moves.</summary>
     /// <param name="today">As it is.</param>
     /// <param name="nodes">Those that stay have their names.</param>
     /// <param name="zones">Today's, and then the new sites.</param>
@@ -31,17 +31,16 @@ internal sealed record NodeEdit(string Remedy, IReadOnlyList<Node> Before, IRead
             group node by next[node.Name].Zone into alike
             orderby zones.IndexOf(ZoneOf(alike.Key))
             let origins = alike.GroupBy(node => node.Zone).Select(zone => $"{NamesOf(zone)} from zone {zone.Key}")
-            select Edit($"Move {Names.And(origins)} to {PlaceOf(alike.Key)}.", alike, ZoneOf(alike.Key));
+            let after = alike.Select(node => next[node.Name])
+            select new NodeEdit($"Move {Names.And(origins)} to {PlaceOf(alike.Key)}.", [.. alike], [.. after], ZoneOf(alike.Key));
         var reduced =
             from node in today.Nodes
             where next.GetValueOrDefault(node.Name)?.Role != node.Role
             group node by next.TryGetValue(node.Name, out var later) ? Plans.RoleOf(later) : null into alike
-            let names = NamesOf(alike)
-            select Edit(alike.Key is null ? $"Remove {names}." : $"Leave {names} only the role of {alike.Key}.", alike, null);
-        return [.. added, .. moved, .. reduced];
-
-        NodeEdit Edit(string remedy, IEnumerable<Node> some, Zone? to) =>
-            new(remedy, [.. some], [.. some.Select(node => next.GetValueOrDefault(node.Name)).OfType<Node>()], to);
+            let remedy = alike.Key is null ? $"Remove {NamesOf(alike)}." : $"Leave {NamesOf(alike)} only the role of {alike.Key}."
+            let after = alike.Where(node => next.ContainsKey(node.Name)).Select(node => node with { Role = next[node.Name].Role })
+            select new NodeEdit(remedy, [.. alike], [.. after], null);
+        return [.. added, .. reduced, .. moved];
 
         Zone ZoneOf(string name) => zones.Find(zone => zone.Name == name)!;
 
