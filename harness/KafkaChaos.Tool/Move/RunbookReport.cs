@@ -6,7 +6,7 @@ namespace KafkaChaos.Tool;
 internal static class RunbookReport
 {
     public static void Write(IAnsiConsole console, Runbook runbook, ReportFormat format) =>
-        FormattedReport.Write(console, runbook, format, MarkdownOf, () => TerminalRenderer.Write(console, DocumentOf(runbook)));
+        FormattedReport.Write(console, runbook, format, MarkdownOf, () => DocumentOf(runbook));
 
     public static string MarkdownOf(Runbook runbook) =>
         MarkdownRenderer.Of(new Document().Heading($"Move from {runbook.From} to {runbook.To}").Append(DocumentOf(runbook)));

@@ -15,7 +15,7 @@ internal static class UpgradeReport
     public static void Write(UpgradePlan plan, ReportFormat format, bool reasons) => Write(StandardOutput.Console(Widest), plan, format, reasons);
 
     public static void Write(IAnsiConsole console, UpgradePlan plan, ReportFormat format, bool reasons) =>
-        FormattedReport.Write(console, plan, format, MarkdownOf, () => TerminalRenderer.Write(console, DocumentOf(plan, reasons)));
+        FormattedReport.Write(console, plan, format, MarkdownOf, () => DocumentOf(plan, reasons));
 
     private static string MarkdownOf(UpgradePlan plan)
     {

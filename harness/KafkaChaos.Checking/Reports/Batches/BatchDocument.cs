@@ -29,10 +29,7 @@ internal sealed class BatchDocument(BatchResult batch, Func<BatchEntry, string?>
         foreach (var entry in needsSomebody[true])
         {
             var title = Colored($"{BatchOutcomes.Word(entry.Outcome).ToUpperInvariant()}  {NameOf(entry)}", entry.Outcome);
-            document.Heading(title with { Link = linkOf?.Invoke(entry) }, level: 2)
-                .Append(Story(entry))
-                .Paragraph(Phrase.Faint(entry.Remark))
-                .File("Report", entry.Report);
+            document.Heading(title with { Link = linkOf?.Invoke(entry) }, level: 2).Append(Story(entry)).File("Report", entry.Report);
         }
 
         var isSettled = batch.Accepted.ToLookup(IsSettled);
@@ -48,10 +45,9 @@ internal sealed class BatchDocument(BatchResult batch, Func<BatchEntry, string?>
     public static Document Story(BatchEntry entry) => entry.Decisive switch
     {
         null => new(),
-        { Judgement: { } judgement, Summary: var summary } => ResultDocument.Story(
-            summary,
-            FactText.Sentences(Affected.TopicsAndClients(judgement), judgement.Impact?.Beside(summary.Sentence)),
-            judgement.Workaround),
+        { Judgement: { } judgement, Summary: var summary } => ResultDocument
+            .Story(summary, Affected.TopicsAndClients(judgement), judgement.Workaround)
+            .Paragraph(Phrase.Faint(FactText.Sentences(judgement.Impact?.Beside(summary.Sentence), entry.Remark))),
         { Summary: var summary } => ResultDocument.Story(summary),
     };
 
@@ -65,11 +61,10 @@ internal sealed class BatchDocument(BatchResult batch, Func<BatchEntry, string?>
 
     private ListItem Line(BatchEntry entry)
     {
-        var (summary, judgement) = (entry.Decisive?.Summary, entry.Decisive?.Judgement);
-        var body = entry.Outcome == BatchOutcome.Passed
-            ? new Document().Paragraph(Phrase.Faint(judgement?.Impact?.ToString()), judgement?.Workaround, summary!.Remedy)
+        var body = entry.Decisive is { Outcome: BatchOutcome.Passed, Judgement: var judgement, Summary.Remedy: var remedy }
+            ? new Document().Paragraph(judgement?.Workaround, remedy, Phrase.Faint($"{judgement?.Impact}"), Phrase.Faint(entry.Remark))
             : Story(entry);
-        return new(new(NameOf(entry), Link: linkOf?.Invoke(entry)), Word(entry.Outcome), body.Paragraph(Phrase.Faint(entry.Remark)));
+        return new(new(NameOf(entry), Link: linkOf?.Invoke(entry)), Word(entry.Outcome), body);
     }
 
     private static string NameOf(BatchEntry entry) =>

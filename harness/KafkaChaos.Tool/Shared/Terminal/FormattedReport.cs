@@ -12,23 +12,18 @@ internal static class FormattedReport
     public static string JsonOf<T>(T answer) => JsonSerializer.Serialize(answer, Options);
 
     /// <param name="console">Where.</param>
-    /// <param name="answer">What is written.</param>
+    /// <param name="answer">For a program.</param>
     /// <param name="format">For whom.</param>
     /// <param name="markdown">Makes the page.</param>
-    /// <param name="table">Writes it for a person.</param>
-    public static void Write<T>(IAnsiConsole console, T answer, ReportFormat format, Func<T, string> markdown, Action table)
+    /// <param name="document">Makes it for a terminal.</param>
+    public static void Write<T>(IAnsiConsole console, T answer, ReportFormat format, Func<T, string> markdown, Func<Document> document)
     {
-        switch (format)
+        if (format == ReportFormat.Table)
         {
-            case ReportFormat.Json:
-                StandardOutput.Line(console, JsonOf(answer));
-                break;
-            case ReportFormat.Markdown:
-                StandardOutput.Line(console, markdown(answer).TrimEnd());
-                break;
-            default:
-                table();
-                break;
+            TerminalRenderer.Write(console, document());
+            return;
         }
+
+        StandardOutput.Line(console, format == ReportFormat.Json ? JsonOf(answer) : markdown(answer).TrimEnd());
     }
 }

@@ -29,7 +29,6 @@ internal static class StandardOutput
             console.Profile.Width = WidthOfFiles;
         }
 
-        console.Pipeline.Attach(new LineEnds());
         return console;
     }
 

@@ -1,4 +1,5 @@
 using Spectre.Console;
+using Spectre.Console.Rendering;
 
 namespace KafkaChaos.Reports;
 
@@ -31,7 +32,7 @@ internal sealed class TerminalRenderer
         }
     }
 
-    public static Style StyleOf(Emphasis emphasis) => emphasis switch
+    private static Style StyleOf(Emphasis emphasis) => emphasis switch
     {
         Emphasis.Faint => new Style(Color.Grey),
         Emphasis.Strong => new Style(decoration: Decoration.Bold),
@@ -96,7 +97,7 @@ internal sealed class TerminalRenderer
                 Write(list.Items, indent);
                 break;
             case Block.Table table:
-                _console.Write(new Padder(GridOf(table), new Padding(indent + Indent, 0, 0, 0)));
+                WriteGrid(GridOf(table), indent + Indent);
                 break;
             case Block.Code code:
                 code.Lines.ToList().ForEach(line => WriteLine(new string(' ', code.KeepsMargin ? 0 : indent + Indent), line));
@@ -116,7 +117,7 @@ internal sealed class TerminalRenderer
         {
             var shown = label ?? Phrase.Faint(widest is null ? "-" : "");
             var padded = SafeText.Line(shown.Text).PadRight(labelWidth - 1);
-            WritePart($"{new string(' ', start)}{padded} ", shown.Emphasis);
+            WritePart($"{new string(' ', start)}{padded} ", StyleOf(shown.Emphasis));
             WriteWrapped(text, start + labelWidth, isIndented: true);
             Write(body?.Blocks ?? [], start + labelWidth);
         }
@@ -134,6 +135,23 @@ internal sealed class TerminalRenderer
         return grid;
     }
 
+    // A grid fills its lines up with spaces, and whoever copies a line would copy them, too.
+    private void WriteGrid(IRenderable grid, int indent)
+    {
+        var width = Math.Max(_console.Profile.Width - indent, NarrowestText);
+        foreach (var line in Segment.SplitLines(grid.Render(RenderOptions.Create(_console), width)))
+        {
+            var last = line.FindLastIndex(segment => !string.IsNullOrWhiteSpace(segment.Text));
+            WritePart(last < 0 ? "" : new string(' ', indent), Style.Plain);
+            foreach (var (index, segment) in line.Take(last + 1).Index())
+            {
+                WritePart(index == last ? segment.Text.TrimEnd() : segment.Text, segment.Style);
+            }
+
+            StandardOutput.Line(_console, "");
+        }
+    }
+
     private void WriteWrapped(Phrase phrase, int indent, bool isIndented = false)
     {
         var width = Math.Max(_console.Profile.Width - indent, NarrowestText);
@@ -147,14 +165,11 @@ internal sealed class TerminalRenderer
 
     private void WriteLine(string indent, Phrase phrase)
     {
-        WritePart(indent + SafeText.Line(phrase.Text), phrase.Emphasis);
+        WritePart(indent + SafeText.Line(phrase.Text), StyleOf(phrase.Emphasis));
         StandardOutput.Line(_console, "");
     }
 
     // A Text would break a long path at the console's width.
-    private void WritePart(string text, Emphasis emphasis)
-    {
-        var profile = _console.Profile;
-        new AnsiWriter(profile.Out.Writer, profile.Capabilities).Write(text, StyleOf(emphasis));
-    }
+    private void WritePart(string text, Style style) =>
+        new AnsiWriter(_console.Profile.Out.Writer, _console.Profile.Capabilities).Write(text, style);
 }
