@@ -17,9 +17,6 @@ internal static class Shown
     public static void Batch(IAnsiConsole console, BatchResult batch, string page) =>
         TerminalRenderer.Write(console, new BatchDocument(batch).Whole(page));
 
-    public static string Story(RunSummary summary) =>
-        string.Join('\n', ResultDocument.Story(summary).List(ResultDocument.Timeline(summary.Timeline)).Quote());
-
     /// <summary>The page of a suite's first night.</summary>
     public static string Page(BatchResult batch) => SuitePage.Of(batch, [Night.Of(batch, ".")], _ => false);
 

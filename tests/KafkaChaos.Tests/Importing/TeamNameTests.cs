@@ -6,7 +6,6 @@ using KafkaChaos.Planning;
 using KafkaChaos.Runs;
 using KafkaChaos.Scenarios;
 using KafkaChaos.Tool;
-using KafkaChaos.Tool.Explain;
 using NUnit.Framework;
 
 namespace KafkaChaos.Tests.Importing;
@@ -16,7 +15,7 @@ internal sealed class TeamNameTests
     private const string Region = "ap-northeast-";
     private const string LongSite = $"{Region}2a-{Region}2b";
 
-    private const string Named = """
+    internal const string Named = """
         sites: { seoul: [ap-2a, ap-2b], busan: [ap-2c] }
         zones: { ap-2a: { zookeeper: 1, kafka: 2 }, ap-2b: { zookeeper: 1, kafka: 1 }, ap-2c: { zookeeper: 1, kafka: 1 } }
         names:
@@ -168,19 +167,6 @@ internal sealed class TeamNameTests
         static Layout LayoutOf(string text) => Layout.Read(new SourceFile("layout.yaml", text), out _)!;
     }
 
-    [Test]
-    public void Edit_ThatMovesANode_KeepsItsNameAndTheStepsThatMeanIt()
-    {
-        var read = Read(Named, "kill: { node: kafka-ap-2a-1 }");
-        var before = read.Required.Topology;
-        var after = before with { Nodes = [.. before.Nodes.Select(node => node.Name == "team-k1" ? node with { Zone = "ap-2c" } : node)] };
-
-        var edited = ScenarioVariant.Read(read, "moved", root => new TopologyEdit(before, after).Apply((YamlMap)root)).Required;
-
-        Assert.That(edited.Topology.Nodes.Select(node => (node.Name, node.Zone)), Is.EquivalentTo(after.Nodes.Select(node => (node.Name, node.Zone))));
-        Assert.That(((Target.Nodes)edited.Steps[0].Target!).Names, Is.EqualTo(["team-k1"]));
-    }
-
     [TestCase($"{Region}2a,{Region}2b", "2a-2b")]
     [TestCase($"seoul={Region}2a,{Region}2b", "seoul")]
     public void Site_OfAnImport_HasAShortName_AndLinesMayHaveItsOthers(string answer, string expected)
@@ -223,7 +209,7 @@ internal sealed class TeamNameTests
         return Imported.OfFolder(new ImportAnswers { SameSite = sites }, [.. files]);
     }
 
-    private static ReadResult Read(string topology, string step) => ScenarioReader.ReadText(
+    internal static ReadResult Read(string topology, string step) => ScenarioReader.ReadText(
         $"question: Does it survive?\ntopology:\n  {topology.Replace("\n", "\n  ", StringComparison.Ordinal)}\n"
         + $"load: {{ rate: 10/s }}\nsteps:\n  - {{ after: 1s, {step} }}\n",
         "named.yaml");

@@ -81,7 +81,7 @@ internal sealed class TargetLayoutTests
             var target = today.Plan().Target;
 
             var story = $"{zones} {today.Topics[0]}\n{target.Sentence}";
-            Assert.That(target.Result.Plan().Rows, Is.All.Matches<PlanRow>(LossEffect.IsHarmless), story);
+            Assert.That(target.Result.Plan().Rows.Where(row => !LossEffect.IsHarmless(row)), Is.Empty, story);
             Assert.That(target.Result.Plan().Advice, Is.Null, story);
             Assert.That(target.Result.Nodes.Select(node => node.Name), Is.SupersetOf(today.Nodes.Select(node => node.Name)), story);
             var safe = today.Plan().Rows.Where(LossEffect.IsHarmless).Select(row => row.Name).ToHashSet();

@@ -35,7 +35,7 @@ internal sealed class PlanReportTests
         var lines = Seen(text).Split('\n');
         var words = string.Join(' ', lines.Select(line => line.Trim()));
         Assert.That(words, Does.StartWith(string.Join(' ', plan.Answer.SkipLast(1))));
-        Assert.That(plan.Target.Steps.Select(step => step.Remedy), Is.Not.Empty.And.All.Matches<string>(words.Contains));
+        Assert.That(plan.Target.Steps.Select(step => step.Remedy), Is.Not.Empty.And.All.Matches<string>(step => words.Contains(step!, StringComparison.Ordinal)));
         Assert.That(lines, Has.All.Length.LessThanOrEqualTo(100).And.Some.StartsWith("--verbose"));
         Assert.That(lines, Has.None.Contains("lost by kill").And.Length.LessThan(25));
     }
@@ -50,7 +50,7 @@ internal sealed class PlanReportTests
     {
         var text = MarkdownRenderer.Of(DocumentOf(Plan, isBrief: false));
         var cells = Plan.Rows.SelectMany(row => (row with { Controller = null }).Cells).OfType<Cell>();
-        Assert.That(cells.Select(cell => $": {Markdown.Text(cell.Reason)}\n"), Is.All.Matches<string>(text.Contains));
+        Assert.That(cells.Select(cell => $": {Markdown.Text(cell.Reason)}\n"), Is.All.Matches<string>(reason => text.Contains(reason!, StringComparison.Ordinal)));
     }
 
     [Test]

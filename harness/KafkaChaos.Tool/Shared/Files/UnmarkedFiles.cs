@@ -22,7 +22,7 @@ internal static class UnmarkedFiles
 
     // What the checksum of a snapshot's facts covers, what only advice reads, and the team's images.
     private static Regex Imported => field ??= new(
-        @"^/(sites|unconfirmed|deployment|original-settings|zones/[^/]+/(zookeeper|observers|kafka|controllers|combined)="
+        @"^/(sites|names|unconfirmed|deployment|original-settings|zones/[^/]+/(zookeeper|observers|kafka|controllers|combined)="
         + @"|(kafka|zookeeper)/(version|metadata|settings|racks=|image)"
         + @"|topics/[^/]+/(partitions|replication|min\.insync\.replicas|settings))");
 
