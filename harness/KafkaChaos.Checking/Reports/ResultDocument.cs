@@ -17,11 +17,14 @@ internal sealed class ResultDocument(Judgement judgement)
     private List<string> Notes =>
         field ??= [.. Remarks.Notes(judgement), .. Remarks.OfResult(judgement, _summary.Timeline), .. Remarks.OfTuning(judgement)];
 
+    // A pass tells them in its sentence. Beside a failure they need an action of their own: nothing restarts the team's nodes.
+    private string[] Restarts => judgement is { Verdict: not Verdict.Passed, Workaround: { } restarts } ? [restarts] : [];
+
     /// <summary>With as much of its timeline and its notes as fits.</summary>
     /// <param name="report">Where the rest is.</param>
     public Document Brief(string report)
     {
-        var chosen = new Choice([.. _summary.Timeline.Where(IsNeeded)], [.. Remarks.Essential(judgement)]);
+        var chosen = new Choice([.. _summary.Timeline.Where(IsNeeded)], [.. Restarts, .. Remarks.Essential(judgement)]);
         foreach (var add in Additions())
         {
             chosen = Brevity.WordsIn(string.Join(' ', Brief(add(chosen), report).Quote())) <= MaxWords ? add(chosen) : chosen;
@@ -31,7 +34,7 @@ internal sealed class ResultDocument(Judgement judgement)
     }
 
     /// <summary>With every event, figure and note.</summary>
-    public Document Whole() => Answer(new(_summary.Timeline, Notes), judgement.Impact?.ToString());
+    public Document Whole() => Answer(new(_summary.Timeline, [.. Restarts, .. Notes]), judgement.Impact?.ToString());
 
     /// <summary>The same with the scenario's question and every check. A long output ends with its verdict, too.</summary>
     /// <param name="folder">Where all of it is kept.</param>

@@ -152,7 +152,7 @@ internal sealed class MigrationVerdictTests
         var judgement = story.Judge();
 
         Assert.That(judgement.Verdict, Is.EqualTo(Verdict.Failed));
-        Assert.That(RunSummary.Of(judgement).ToString(), Does.Match("(?s)lost.*kafka-b-1 hung"));
+        Assert.That(string.Join(' ', new KafkaChaos.Reports.ResultDocument(judgement).Brief("").Quote()), Does.Match("(?s)lost.*kafka-b-1 hung"));
     }
 
     [TestCase("zookeeper-a-1", true, Verdict.Passed)]

@@ -27,7 +27,7 @@ public sealed class RealClusterTests
         var topic = topology.Topics.Single();
         Assert.That((string.Join(' ', topic.Placement![0]), string.Join(' ', topic.Observers[0]), topic.Replication), Is.EqualTo(("broker-west-1 broker-west-2", "broker-east-3 broker-east-4", 2)));
         var plan = Plans.Of("it", topology, Acks.All, new PlanScope(false, false));
-        Assert.That(plan.Notes, Has.One.Contains("has observers on kafka-east-1 and kafka-east-2. They don't count for acks=all"));
+        Assert.That(plan.Notes, Has.One.Contains("has observers on broker-east-3 and broker-east-4. They don't count for acks=all"));
         Assert.That(plan.Rows.Single(row => row.Name == "zone west").Topics.Single().Readable.Answer, Is.EqualTo(Answer.No), "every replica that counts is lost");
         Assert.That(ObserverReplicas.LeftOut(topology).Single(), Does.Contain("left out"));
     }
