@@ -51,8 +51,13 @@ internal static class InventoryReader
         var servers =
             from server in zooKeepers.Concat(kafkas)
             let own = mounts.ConvertAll(mount => mount with { Target = inventory.VariablesOf(server.Name).Fill(mount.Target) })
-            let written = files.Of(server.Name, server.Role == NodeRole.Combined ? NodeRole.Broker : server.Role)
-            select server with { MachineMounts = own, Service = services.Of(server, written) };
+            let role = server.Role == NodeRole.Combined ? NodeRole.Broker : server.Role
+            select server with
+            {
+                MachineMounts = own,
+                Service = services.Of(server, files.Of(server.Name, role)),
+                Remarks = [.. files.LeftOut(server.Name, role), .. server.Remarks],
+            };
         return ServerClusters.Of([.. servers]);
     }
 

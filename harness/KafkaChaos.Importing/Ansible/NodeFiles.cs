@@ -14,6 +14,7 @@ internal sealed class NodeFiles(Inventory inventory, IReadOnlyList<RoleUse> uses
         [.. uses.Select(use => new TaskWalk(use, task => task.Module("template") is not null))];
     private readonly List<TaskWalk> _idTasks = [.. uses.Select(use => new TaskWalk(use, task => IdModule(task) is not null))];
     private readonly Dictionary<(string Host, NodeRole Role), WrittenSettings?> _written = [];
+    private readonly HashSet<(string Host, NodeRole Role)> _leftOut = [];
 
     public IEnumerable<WrittenSettings> All => _written.Values.OfType<WrittenSettings>();
 
@@ -48,6 +49,10 @@ internal sealed class NodeFiles(Inventory inventory, IReadOnlyList<RoleUse> uses
             var templates = role == NodeRole.Voter ? Playbook.ZooKeeperTemplates : Playbook.KafkaTemplates;
             var all = templates.Count == 0 ? [] : Write(host, templates);
             var fitting = all.FindAll(settings => role == NodeRole.Voter || Fits(settings, role));
+            if (templates.Count > 0 && all.Count == 0 && role != NodeRole.Controller)
+            {
+                _leftOut.Add((host, role));
+            }
 
             // Controllers may come from a role whose template is not known.
             _written[(host, role)] = written = WrittenSettings.Common(fitting)
@@ -55,6 +60,17 @@ internal sealed class NodeFiles(Inventory inventory, IReadOnlyList<RoleUse> uses
         }
 
         return written;
+    }
+
+    /// <summary>A remark if the tasks that set up the other nodes of its kind leave a host out. It may run nothing.</summary>
+    public IEnumerable<Remark> LeftOut(string host, NodeRole role)
+    {
+        var isOthersWritten = _written.Keys.Any(node => node.Role == role && !_leftOut.Contains(node));
+        var (part, noun) = role == NodeRole.Voter ? (Part.ZooKeeper, "ZooKeeper") : (Part.Zones, "broker");
+        return _leftOut.Contains((host, role)) && isOthersWritten
+            ? [Remark.Unconfirmed(part, $"No play writes {Of(host, role)!.Template.Name} for {host}, so it may be no {noun}. "
+                + "Correct the play's hosts or its condition, or take the host out of its group.")]
+            : [];
     }
 
     /// <summary>The rack that a broker on a host would get from that host's place in the inventory; null if none.</summary>

@@ -1,3 +1,5 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
 using KafkaChaos.Scenarios;
 
 namespace KafkaChaos.Importing;
@@ -52,14 +54,14 @@ internal sealed record RoleUse(Inventory Inventory, YamlNode? Play, string? Role
             return null;
         }
 
-        var terms = patterns.SelectMany(pattern => pattern.Split([',', ':'], StringSplitOptions.TrimEntries)).ToList();
+        var terms = patterns.Select(pattern => pattern.Trim()).SelectMany(pattern => Regex.Split(pattern, @"\s*[,:]\s*(?![^\[]*\])")).ToList();
         var isListed = terms.Where(term => term is not ['!' or '&', ..]).Select(Has).Aggregate((bool?)false, (any, has) => any | has);
         return terms.Where(term => term is ['!' or '&', ..])
             .Aggregate(isListed, (all, term) => all & (term[0] == '!' ? !Has(term[1..]) : Has(term[1..])));
 
         bool? Has(string term) =>
             term == host || (term is "all" or "*" && host != "localhost") || Inventory.GroupsOf(host).Contains(term) ? true
-            : term.Split('[') is [var group, _] && Inventory.Groups.ContainsKey(group) ? Has(group) & null
+            : term.Split('[') is [var group, _] && Inventory.Groups.ContainsKey(group) ? Has(group) & IsInSlice(host, group, term[group.Length..])
             : term.AsSpan().ContainsAny("*?[~") || (Playbook.AddsGroups && !Inventory.Groups.ContainsKey(term)) ? null
             : false;
     }
@@ -95,6 +97,22 @@ internal sealed record RoleUse(Inventory Inventory, YamlNode? Play, string? Role
             parameters.ToDictionary(entry => entry.Key.Value, entry => entry.Value),
         ];
         return new(Inventory, host, layers, folders) { HasHiddenVariables = files.Concat(defaults).Concat(variables).Contains(null) };
+    }
+
+    // Such as [0], [-1], [1:] or [0:2], which has three hosts.
+    private bool? IsInSlice(string host, string group, string subscript)
+    {
+        var hosts = Inventory.HostsOf(group).ToList();
+        var match = Regex.Match(subscript, @"^\[(?:(?<first>(?<last>-?[0-9]{1,6}))|(?<first>[0-9]{1,6}):(?<last>[0-9]{1,6})?)\]\z");
+        var index = hosts.IndexOf(host);
+        return match.Success && !Playbook.AddsGroups ? index >= Bound("first") && index <= Bound("last") : null;
+
+        int Bound(string name) =>
+            (match.Groups[name].Success ? int.Parse(match.Groups[name].Value, CultureInfo.InvariantCulture) : -1) switch
+            {
+                < 0 and var fromEnd => hosts.Count + fromEnd,
+                var fromStart => fromStart,
+            };
     }
 
     private static Dictionary<string, YamlNode> Unknowns(IEnumerable<YamlNode?> maps) => Playbook.Unknowns(NamesIn(maps));
