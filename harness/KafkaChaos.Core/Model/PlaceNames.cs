@@ -56,8 +56,9 @@ internal static class PlaceNames
 
     private static string RegionOf(string zone) => Region.Match(zone).Value;
 
-    // As clouds have them: ap-northeast-2a, us-central1-a, eastus2-1, use1-az1. A name such as rack-1 has none.
-    private static Regex Region => field ??= new(@"^\w+(-[\w-]+|\d)-(?=[a-z0-9]{1,3}\z)", RegexOptions.CultureInvariant);
+    // As clouds have them: ap-northeast-2a, us-central1-a, eastus2-1, westeurope-1, use1-az1. A name such as rack-1 has none.
+    private static Regex Region => field ??= new(
+        @"^(\w+(-[\w-]+|\d)-(?=[a-z0-9]{1,3}\z)|[a-z]{6,}-(?=\d\z))", RegexOptions.CultureInvariant);
 }
 
 /// <summary>A name made of a site's zones, by which files may call that site.</summary>

@@ -194,6 +194,7 @@ internal sealed class TeamNameTests
     [TestCase("us-central1-a us-central1-f", "us-central1-a and f")]
     [TestCase("eu-west-1a eu-west-1b us-east-1a us-east-1b", "eu-west-1a, 1b, us-east-1a and 1b")]
     [TestCase("eu-west-1a eu-west-2a", "eu-west-1a and eu-west-2a")]
+    [TestCase("germanywestcentral-1 germanywestcentral-2", "germanywestcentral-1 and 2")]
     [TestCase("hall-1 hall-2 a", "hall-1, hall-2 and a")]
     public void List_OfZones_DoesNotRepeatARegion(string zones, string expected) =>
         Assert.That(Names.Zones(zones.Split(' ')), Is.EqualTo(expected));

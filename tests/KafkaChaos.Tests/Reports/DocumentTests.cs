@@ -84,6 +84,10 @@ internal sealed class DocumentTests
         """));
 
     [Test]
+    public void Markdown_NumberedItem_HasNoColon() =>
+        Assert.That(MarkdownRenderer.Of(new Document().List(new ListItem("Add a site.", "1."))), Is.EqualTo("- 1\\. Add a site.\n"));
+
+    [Test]
     public void Markdown_CodeWithAFence_CannotEndItsBlock() =>
         Assert.That(MarkdownRenderer.Of(new Document().Code("```", "# heading")), Is.EqualTo("````\n```\n# heading\n````\n"));
 

@@ -27,7 +27,7 @@ internal static class MarkdownRenderer
 
     private static IEnumerable<string> Lines(ListItem item)
     {
-        var label = item.Label is { Text.Length: > 0 } named ? $"{Text(named)}: " : "";
+        var label = item.Label is { Text.Length: > 0 } named ? $"{Text(named)}{(named.Text.EndsWith('.') ? "" : ":")} " : "";
         var body = Lines(item.Body ?? new()).Select(line => $"  {line}").ToList();
         string[] head = [$"- {label}{Text(item.Text)}"];
         return body.Count == 0 ? head : [.. head, "", .. body, ""];

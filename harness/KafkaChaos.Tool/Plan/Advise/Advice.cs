@@ -51,7 +51,7 @@ internal sealed record Advice(
         var empty = target.Result.Zones.Select(zone => zone.Name).Except(target.Result.Nodes.Select(node => node.Zone)).ToList();
         if (empty.Count > 0)
         {
-            yield return $"No node is in {Plurals.Noun(empty.Count, "zone")} {Names.Zones(empty)}, because a move there would survive no more.";
+            yield return $"The target needs no node in {Plurals.Noun(empty.Count, "zone")} {Names.Zones(empty)}.";
         }
 
         var caveats = UnknownPlaces.Of(topology with { Unknown = [.. topology.Unknown.Except([Unit.Domain])] });

@@ -14,15 +14,18 @@ internal sealed record RunbookSetup(
     IReadOnlyList<Node> Nodes, IReadOnlyList<RunbookVariables> Variables, IReadOnlyList<Instruction> Commands);
 
 /// <summary>The stages of a runbook, with a number for each step. A command stands once, and later steps refer to it.</summary>
-internal sealed class RunbookDocument
+/// <param name="areFilesGenerated">Whether a playbook or a container writes the files of nodes.</param>
+internal sealed class RunbookDocument(bool areFilesGenerated)
 {
     private const string Reading = "Run one step at a time, in bash, with Apache's scripts in the PATH. The # lines are all "
         + "that a command must print, in any order. Repeat a Wait until it does. Stop at any other error or difference.";
 
     private const string Restarting = "To restart a node, stop it, replace it if the step names a release, and start it";
 
-    private const string Generated = "If a playbook or a container makes a node, put each new release and each edit into "
-        + "your own files, too.";
+    private const string Generated = "If a playbook or a container makes a node, put each new release into your own files first.";
+
+    private const string Overwritten = "Make this edit in your own template or variables, too. Otherwise the next playbook "
+        + "or container undoes it.";
 
     private readonly Dictionary<string, string> _firstSteps = [];
 
@@ -30,7 +33,8 @@ internal sealed class RunbookDocument
     /// <param name="chapters">From stage 0.</param>
     public static Document Of(RunbookSetup setup, IEnumerable<RunbookChapter> chapters)
     {
-        var (writer, document) = (new RunbookDocument(), new Document());
+        var areFilesGenerated = setup.Nodes.Any(node => node.Address.Service is { Replace: not null } or { Start: not null });
+        var (writer, document) = (new RunbookDocument(areFilesGenerated), new Document());
         foreach (var (stage, (title, sections)) in chapters.Index())
         {
             document.Heading($"Stage {stage}: {title}", level: 2).Append(stage == 0 ? Of(setup) : null);
@@ -81,7 +85,8 @@ internal sealed class RunbookDocument
 
         var (ending, code) = CodeOf(instruction);
         var parts = instruction.Parts().Select((part, index) => ItemOf(part, $"{number}.{index + 1}"));
-        return new(ending is null ? text : text.TrimEnd(':') + ending, number, new Document().Code(code).List(parts));
+        var body = new Document().Code(code).Paragraph(instruction is Instruction.Edit && areFilesGenerated ? Overwritten : null);
+        return new(ending is null ? text : text.TrimEnd(':') + ending, number, body.List(parts));
     }
 
     private static string KeyOf(Instruction instruction) => string.Join(

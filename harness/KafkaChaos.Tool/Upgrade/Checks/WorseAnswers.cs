@@ -17,14 +17,15 @@ internal static class WorseAnswers
         }
 
         var before = today.AtLaunch;
-        return stages.ConvertAll(stage =>
+        return [.. stages.Select((stage, index) =>
         {
             var after = After(before, stage, facts);
-            List<string> worse = ReferenceEquals(after, before) ? [] : [.. OfLosses(before, after), .. OfRebuild(before, after)];
+            var losses = ReferenceEquals(after, before) ? [] : OfLosses(before, after).Concat(OfRebuild(before, after));
+            var worse = losses.Select(loss => $"After stage {index + 1}, {loss}").ToList();
             before = after;
             var isOptional = worse.Count > 0 && stage.Work == UpgradeWork.Finalize && ReferenceEquals(stage, stages[^1]);
             return stage with { TakesAway = isOptional ? [.. worse, Optional] : worse };
-        });
+        })];
     }
 
     private static Topology After(Topology topology, UpgradeStage stage, UpgradeFacts facts) => stage.Work switch
@@ -49,7 +50,7 @@ internal static class WorseAnswers
             from site in RebuildOutlook.BySite(after)
             where earlier.ContainsKey(site.Key) && site.Value.Price > earlier[site.Key].Price
             group site.Key by (Before: earlier[site.Key].Text, After: site.Value.Text) into alike
-            select $"After the next stage, without site {Names.Or(alike)}, the quorum {alike.Key.After}. "
+            select $"without site {Names.Or(alike)}, the quorum {alike.Key.After}. "
                 + $"Before it, the quorum {alike.Key.Before}.";
     }
 
@@ -61,7 +62,7 @@ internal static class WorseAnswers
             where earlier.ContainsKey(place.Key)
             from harm in NewHarms(earlier[place.Key], place.Value)
             group place.Key by harm into alike
-            select $"After the next stage, without {Names.Or(alike)}, {alike.Key}.";
+            select $"without {Names.Or(alike)}, {alike.Key}.";
     }
 
     private static IEnumerable<string> NewHarms(PlanRow before, PlanRow after)

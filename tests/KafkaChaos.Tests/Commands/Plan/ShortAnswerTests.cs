@@ -124,7 +124,7 @@ internal sealed class ShortAnswerTests
 
         Assert.That(advice, Does.Contain("and kafka02 from zone ap-northeast-2b to zone ap-northeast-2d."));
         Assert.That(after, Does.Contain("nothing has to change").And.Match("ap-northeast-2d +zk04 +kafka02"));
-        Assert.That(after, Does.Contain("No node is in zone e"));
+        Assert.That(after, Does.Contain("needs no node in zone e"));
     }
 
     private static int WordsOf(string text) => text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries).Length;

@@ -49,6 +49,7 @@ internal sealed class TypedRunbookTests
         Assert.That(printed, Does.Contain("grep -qxF -- '/etc/my kafka/server.properties' "));
         Assert.That(printed, Does.Match("k2 +12 +k2.shop.test"));
         Assert.That(Placeholder.VariablesIn(printed), Is.Empty);
+        Assert.That(printed, Does.Match(@"inter.broker.protocol.version=\S+\s+Make this edit in your own template"));
     }
 
     [TestCase("- { name: other, service: { name: firewalld, state: restarted } }", null)]
