@@ -54,14 +54,16 @@ internal sealed record RoleUse(Inventory Inventory, YamlNode? Play, string? Role
             return null;
         }
 
-        var terms = patterns.Select(pattern => pattern.Trim()).SelectMany(pattern => Regex.Split(pattern, @"\s*[,:]\s*(?![^\[]*\])")).ToList();
+        // The colon of a slice parts no terms.
+        var terms = patterns.SelectMany(pattern => Regex.Split(pattern.Trim(), @"\s*[,:]\s*(?![^\[]*\])")).ToList();
         var isListed = terms.Where(term => term is not ['!' or '&', ..]).Select(Has).Aggregate((bool?)false, (any, has) => any | has);
         return terms.Where(term => term is ['!' or '&', ..])
             .Aggregate(isListed, (all, term) => all & (term[0] == '!' ? !Has(term[1..]) : Has(term[1..])));
 
         bool? Has(string term) =>
             term == host || (term is "all" or "*" && host != "localhost") || Inventory.GroupsOf(host).Contains(term) ? true
-            : term.Split('[') is [var group, _] && Inventory.Groups.ContainsKey(group) ? Has(group) & IsInSlice(host, group, term[group.Length..])
+            : term.Split('[') is [var group, _] && Inventory.Groups.ContainsKey(group)
+                ? Has(group) & IsInSlice(host, group, term[group.Length..])
             : term.AsSpan().ContainsAny("*?[~") || (Playbook.AddsGroups && !Inventory.Groups.ContainsKey(term)) ? null
             : false;
     }

@@ -60,7 +60,8 @@ internal static class GitHubReport
     {
         var passed = $"{Plurals.Count(judgement.Findings.Count(finding => finding.HasPassed), "check")} passed.";
         var checks = CheckList.Of(judgement, finding => !finding.HasPassed);
-        return MarkdownRenderer.Of(new ResultDocument(judgement).Whole().Details("the checks that did not pass", checks).Paragraph(passed));
+        var result = new ResultDocument(judgement).Whole().Details("the checks that did not pass", checks);
+        return MarkdownRenderer.Of(result.Paragraph(passed));
     }
 
     public static string Summary(BatchResult batch) => MarkdownRenderer.Of(new BatchDocument(batch).Whole());

@@ -24,6 +24,7 @@ internal static class RunPage
         var started = trial.History.Of<RunStarted>().FirstOrDefault();
         var open = judgement.Findings.Where(finding => finding.Verdict != Verdict.Passed).OrderByDescending(finding => finding.Verdict).ToList();
         var passed = judgement.Findings.Where(finding => finding.HasPassed).ToList();
+        var watched = RunSections.Health(judgement).Append(RunSections.Topics(run.History)).Append(RunSections.Alerts(judgement));
         var html = new HtmlRenderer(Html.Sentence);
         return PageTemplate.Fill(typeof(RunPage), "report", new Dictionary<string, string>
         {
@@ -45,7 +46,7 @@ internal static class RunPage
             ["passed-findings"] = string.Concat(passed.Select(FindingHtml.Held)),
             ["numbers"] = SummaryHtml.Numbers(summary, judgement.Impact),
             ["impact"] = html.Of(RunSections.Service(trial).Append(RunSections.FaultsAndStalls(judgement.Impact))),
-            ["watched"] = html.Of(RunSections.Health(judgement).Append(RunSections.Topics(run.History)).Append(RunSections.Alerts(judgement))),
+            ["watched"] = html.Of(watched),
             ["predictions"] = PredictionTable.Of(trial, judgement),
             ["disks"] = html.Of(RunSections.Disks(run.History, run.Scenario.Topology)),
             ["command"] = Html.Text(run.Environment.GetValueOrDefault("command") is { Length: > 0 } command ? command : Command(judgement)),

@@ -55,7 +55,8 @@ internal static class RunSections
     /// <summary>The times in which the cluster looked better than it was. Among the passed checks, nobody would see them.</summary>
     public static Document Health(Judgement judgement) => Section("Healthy but not working", new Document().List(
         from finding in judgement.Findings
-        where finding is { Property: FalseHealth.Property or StaleLeader.Property, Verdict: Verdict.Passed, Figures: [{ Value: > 0 }, ..] }
+        where finding is { Property: FalseHealth.Property or StaleLeader.Property, Verdict: Verdict.Passed }
+        where finding.Figures is [{ Value: > 0 }, ..]
         select finding.Statement));
 
     /// <summary>The partitions of the team's own topics that lost records or stopped.</summary>
@@ -102,8 +103,9 @@ internal static class RunSections
             select new Phrase[] { node.Name, seen, sync <= HardwareAdvice.SlowestSync ? "" : "slower" };
         var disks = new Document()
             .Paragraph(
-                $"Each write of the quorum waits until a majority has synced it. A good disk needs {HardwareAdvice.SlowestSync.Milliseconds} ms "
-                + "or less. The nodes of a run share this machine's disk, so measure your own servers with kafkachaos doctor.")
+                "Each write of the quorum waits until a majority has synced it. "
+                + $"A good disk needs {HardwareAdvice.SlowestSync.Milliseconds} ms or less. "
+                + "The nodes of a run share this machine's disk, so measure your own servers with kafkachaos doctor.")
             .Table(["Node", "Seen", "Against the advice"], rows)
             .List(HardwareAdvice.Of(topology));
         return measured.Count == 0 ? new() : new Document().Details("disks: how long a small write takes", disks);

@@ -13,7 +13,7 @@ internal static class TeamNames
     // It is a file's name and one word of a shell, and a placement can't take it for an id.
     private static readonly Regex Pattern = new(@"^(?![0-9]+\z)[A-Za-z0-9][A-Za-z0-9._-]{0,99}\z", RegexOptions.CultureInvariant);
 
-    private static readonly NodeRole[] Roles = Enum.GetValues<NodeRole>();
+    private static readonly string[] Roles = [.. Enum.GetValues<NodeRole>().Select(ZoneReader.KeyOf)];
 
     public static Reader<string> Name { get; } =
         Words.Matching("a name of at most 100 letters, digits, ., _ and -, which is no number", Pattern);
@@ -25,7 +25,7 @@ internal static class TeamNames
             Words.PlaceName,
             new NamedReader<IReadOnlyList<Placed<string>>>(
                 "the names of nodes",
-                Words.Matching(string.Join(", ", Roles.Select(ZoneReader.KeyOf)), new($@"^({string.Join('|', Roles.Select(ZoneReader.KeyOf))})\z")),
+                Words.Matching(string.Join(", ", Roles), new($@"^({string.Join('|', Roles)})\z")),
                 new NamesReader("a name or a list of names", Name))),
         "Your names for the counted nodes of each zone, in their order, as in { a: { kafka: [kafka01, kafka04] } }. "
         + "All output has them. Files may also use a generated name, such as kafka-a-1, which stays the node's host "
@@ -50,11 +50,13 @@ internal static class TeamNames
         var own = zones.SelectMany(zone => zone.Value!.Value.Named).ToList();
         var counted = places.Nodes.ExceptBy(own.Select(node => node.Name.Value), node => node.Name)
             .ToLookup(node => (node.Zone, ZoneReader.KeyOf(node.Role)), node => node.Name);
-        var names = given
-            .SelectMany(zone => zone.Value?.Value ?? [], (zone, role) => counted[(zone.Name.Value, role.Name.Value)].Zip(role.Value?.Value ?? []))
-            .SelectMany(pairs => pairs)
-            .Concat(own.Where(node => node.Value!.Value.ShownAs is not null).Select(node => (node.Name.Value, node.Value!.Value.ShownAs!)))
-            .ToDictionary();
+        var ofCounted =
+            from zone in given
+            from role in zone.Value?.Value ?? []
+            from named in counted[(zone.Name.Value, role.Name.Value)].Zip(role.Value?.Value ?? [])
+            select named;
+        var ofOwn = own.Where(node => node.Value!.Value.ShownAs is not null).Select(node => (node.Name.Value, node.Value!.Value.ShownAs!));
+        var names = ofCounted.Concat(ofOwn).ToDictionary();
         var owners = places.Nodes.DistinctBy(node => PlaceNames.KeyOf(node.Name))
             .ToDictionary(node => PlaceNames.KeyOf(node.Name), node => node.Name);
         foreach (var (node, name) in names.Where(name => name.Key != name.Value.Value).ToList())

@@ -28,7 +28,8 @@ internal sealed class TerminalRenderer
         renderer.Write(blocks.SkipLast(files), indent: 0);
         if (renderer._folded.Count > 0 || files > 0)
         {
-            renderer.WriteEnd(blocks.TakeLast(files), hasGap: blocks.SkipLast(files).LastOrDefault(IsShown) is not (null or Block.Paragraph));
+            var last = blocks.SkipLast(files).LastOrDefault(block => block is not Block.Details);
+            renderer.WriteEnd(blocks.TakeLast(files), hasGap: last is not (null or Block.Paragraph));
         }
     }
 
@@ -41,8 +42,6 @@ internal sealed class TerminalRenderer
         Emphasis.Bad => new Style(Color.Red, decoration: Decoration.Bold),
         _ => Style.Plain,
     };
-
-    private static bool IsShown(Block block) => block is not Block.Details;
 
     private void WriteEnd(IEnumerable<Block> files, bool hasGap)
     {
@@ -126,8 +125,8 @@ internal sealed class TerminalRenderer
     private static Grid GridOf(Block.Table table)
     {
         var grid = new Grid().AddColumns(table.Titles.Count);
-        IEnumerable<Phrase>[] head = table.Titles.Any(title => title.Length > 0) ? [table.Titles.Select(title => Phrase.Faint(title))] : [];
-        foreach (var row in head.Concat(table.Rows))
+        var titles = table.Titles.Select(title => Phrase.Faint(title)).ToList();
+        foreach (var row in titles.Exists(title => title.Text.Length > 0) ? table.Rows.Prepend(titles) : table.Rows)
         {
             grid.AddRow([.. row.Select(cell => new Text(SafeText.Line(cell.Text), StyleOf(cell.Emphasis)))]);
         }

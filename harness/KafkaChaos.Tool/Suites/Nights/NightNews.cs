@@ -18,7 +18,8 @@ internal static class NightNews
             let night = scenario.OpenFailure!.Value
             select $"{scenario.Name} failed on {DayOf(nights[night])}, and hasn't passed since. {scenario.Runs[night]!.Reason}";
         string[] ofOthers = others.Count > 0 ? [LayoutFacts.Tell(others)] : [];
-        return [.. Outcomes(nights, scenarios), .. stalls.OrderBy(stall => stall.Trend).Select(stall => stall.Text), .. ofOthers, .. failures];
+        var ofStalls = stalls.OrderBy(stall => stall.Trend).Select(stall => stall.Text);
+        return [.. Outcomes(nights, scenarios), .. ofStalls, .. ofOthers, .. failures];
     }
 
     public static string DayOf(Night night) => night.Started.UtcDateTime.ToString("d MMM", CultureInfo.InvariantCulture);
