@@ -17,6 +17,8 @@ internal sealed class FirstNightTests : ClusterTest
 
     private string Results => Path.Combine(Runs, "results");
 
+    private string Page => Path.Combine(Results, "suite.html");
+
     [Test]
     public async Task Night_WithTheAcceptedOutageOfOneSite_TestsBothAndPasses()
     {
@@ -25,7 +27,8 @@ internal sealed class FirstNightTests : ClusterTest
         var (code, output) = await NightAsync(ExitCode.Passed);
 
         Assert.That(code, Is.Zero, output);
-        Assert.That(output, Does.Contain("expected damage").And.Contain($"stop without site {Building}"));
+        Assert.That(output, Does.Contain("expected damage").And.Contain("accepted risk"));
+        Assert.That(await File.ReadAllTextAsync(Page), Does.Contain($"stop without site {Building}"));
         var run = await RecordedRun.ReadAsync(Directory.GetDirectories(Results).Max()!, CancellationToken.None);
         var failures = run.History.Faults.Steps.Where(step => step.Fault == Fault.PowerOff);
         Assert.That(failures.Select(step => step.Nodes.Count), Is.EquivalentTo([4, 2]));
@@ -42,7 +45,8 @@ internal sealed class FirstNightTests : ClusterTest
         var (code, output) = await NightAsync(ExitCode.Failed);
 
         Assert.That(code, Is.EqualTo(ExitCode.Failed), output);
-        Assert.That(output, Does.Contain("depot").And.Contain($"stop without site {Building}"));
+        Assert.That(output, Does.Contain("depot"));
+        Assert.That(await File.ReadAllTextAsync(Page), Does.Contain($"stop without site {Building}"));
     }
 
     [Test]

@@ -27,7 +27,7 @@ public sealed class VerdictTests : ClusterTest
         Assert.That(unnamed.Output, Does.Contain("To allow just this outage"));
         using var stricter = ToolProcess.Start(nowhere, "check", RunFolder, "--verbose", "--scenario", Scenario(text + "expect: { quorum: survives }\n"));
         Assert.That(await stricter.ExitAsync(), Is.EqualTo(1), stricter.Output);
-        Assert.That(stricter.Output, Does.Match("quorum +FAILED"));
+        Assert.That(stricter.Output, Does.Match("FAILED +quorum:"));
     }
 
     [Test]

@@ -58,11 +58,17 @@ internal static class AdviseVerb
             var topology = read.Topology ?? throw new ScenarioException(read.Problems);
             topology = topology with { Zones = ZonesOf(topology, imported?.Answers ?? answers.Of(parsed)) };
             var (replicas, least) = (parsed.GetValue(replication), parsed.GetValue(minInsync));
+
+            // Whoever asks for fewer brokers than a topic has replicas asks for fewer replicas, too.
+            var fewer = parsed.GetValue(brokers);
+            replicas ??= fewer > 0 && topology.Topics.Any(topic => topic.Replication > fewer) ? Math.Min(fewer.Value, 3) : null;
             var question = new TargetQuestion(Acks.All)
             {
                 Voters = parsed.GetValue(voters),
                 Brokers = parsed.GetValue(brokers) ?? (replicas > topology.AtLaunch.Brokers.Count() ? replicas : null),
-                Replicas = (replicas ?? least) is null ? null : new(replicas, least ?? Math.Max(1, replicas!.Value - 1)) { MayLower = true },
+                Replicas = (replicas ?? least) is null
+                    ? null
+                    : new(replicas, least ?? Math.Max(1, replicas!.Value - 1)) { MayLower = true },
             };
             if (ProblemsOf(question, topology).ToList() is [_, ..] problems)
             {

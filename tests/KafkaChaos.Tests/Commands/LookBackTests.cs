@@ -20,8 +20,8 @@ public sealed class LookBackTests
     [TestCase("show one --format json", 0, "\"run\": \"39da7a13\"")]
     [TestCase("show one --verbose", 0, "leaders at the end")]
     [TestCase("show none", 64, "no run in")]
-    [TestCase("compare runs/one runs/two", 0, "NOT WORSE")]
-    [TestCase("compare one --after two --fail-on-regression", 0, "NOT WORSE")]
+    [TestCase("compare runs/one runs/two", 0, "Not worse:")]
+    [TestCase("compare one --after two --fail-on-regression", 0, "Not worse:")]
     [TestCase("compare one", 64, "give two runs or more")]
     [TestCase("compare one one", 64, "given twice")]
     [TestCase("compare one two --format html", 0, "<!doctype html>")]
@@ -35,7 +35,7 @@ public sealed class LookBackTests
     [TestCase("check packed/own", "PASSED  small\n")]
     [TestCase("show 39da7a13 --runs packed", "PASSED  small\n")]
     [TestCase("open packed/own", "packed/own/report.html")]
-    [TestCase("compare packed/own runs/two", "NOT WORSE")]
+    [TestCase("compare packed/own runs/two", "Not worse:")]
     public async Task Command_FolderWithACompressedHistory_TakesItAsARun(string command, string answer)
     {
         using var folder = new ReadersFolder(Repository.Root);

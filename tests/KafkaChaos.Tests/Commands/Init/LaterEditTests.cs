@@ -95,7 +95,7 @@ internal sealed class LaterEditTests : IDisposable
         _team.With(("compose.yml", Combined("${TAG}")));
         await _team.TypeAsync($"kafkachaos init {Places} --topics parcels:6:3 --version 3.7.0");
 
-        var output = await _team.TypeAsync($"sed -i 's/${{TAG}}/3.9.1/' compose.yml; kafkachaos init --accept; {Gate}");
+        var output = await _team.TypeAsync($"sed -i 's/${{TAG}}/3.9.1/' compose.yml; kafkachaos init --accept; {Gate} -v");
 
         Assert.That(output, Does.Match(@"version +3\.9\.1"));
     }
@@ -109,7 +109,7 @@ internal sealed class LaterEditTests : IDisposable
     {
         await _team.With(("deploy/compose.yml", Ensemble(1, 2, 3))).TypeAsync($"kafkachaos init {Places}");
 
-        var (code, output) = await _team.TryAsync($"{edit}; {Gate}");
+        var (code, output) = await _team.TryAsync($"{edit}; {Gate}{(expected == 0 ? " --verbose" : "")}");
 
         Assert.That(code, Is.EqualTo(expected), output);
         Assert.That(output, expected == 0 ? Does.Contain("3 ZooKeepers") : Does.Not.Contain("survives the loss"));

@@ -92,7 +92,7 @@ internal sealed class StoredAnswerTests : IDisposable
         var (code, gate) = await GateAfterAsync($"echo '{command}' >topics.sh");
 
         Assert.That(code, Is.EqualTo(1), gate);
-        Assert.That(gate.Split('\n')[0], Does.Contain(told).And.Not.Contain("topic-with-that"));
+        Assert.That(gate, Does.Contain(told).And.Not.Contain("topic-with-that"));
     }
 
     [Test]

@@ -91,7 +91,7 @@ internal sealed class AcceptedBugTests
         Assert.That(repository.TextOf(Suite), Does.Not.Contain("accepted"));
 
         var command = warned.Split('\n').Single(line => line.Contains("init --accept-bugs", StringComparison.Ordinal));
-        var gate = await repository.TypeAsync($"{command} >/dev/null; {command} >/dev/null; {TeamRepository.Gate}");
+        var gate = await repository.TypeAsync($"{command} >/dev/null; {command} >/dev/null; {TeamRepository.Gate} --verbose");
         Assert.That(repository.TextOf(Suite), Does.EndWith($"accepted:\n  - {OtherLine}\n  - {Line}\n"));
         Assert.That(gate, Does.Contain("Accepted: ZOOKEEPER-4712 on ZooKeeper 3.8.6"));
 
