@@ -18,11 +18,11 @@ internal sealed class PitfallTests
     private const string Subnets = Three + "resource \"aws_subnet\" \"own\" {\n  for_each = toset(var.azs)\n}\n";
     private const string Network = Three + "module \"net\" {\n  source = \"./net\"\n  availability_zones = var.azs\n";
 
-    [TestCase("ansible-template-is-not-enough", $"{Zones} {Topic}", 0, "server.properties.j2:3")]
+    [TestCase("ansible-template-is-not-enough", $"{Zones} {Topic} -v", 0, "server.properties.j2:3")]
     [TestCase("ansible-variable-that-nothing-uses", $"{Zones} --topics orders:6:3", 2, "these settings in server.properties.j2")]
     [TestCase("compose-file-renamed",
         $"kafkachaos init --cluster docker-compose.yaml --same-site none {Topic} --ci none; "
-        + $"mv docker-compose.yaml compose.yaml; {TeamRepository.Gate}", 0, @"survives(?s:.*) compose\.yaml")]
+        + $"mv docker-compose.yaml compose.yaml; {TeamRepository.Gate} -v", 0, @"survives(?s:.*) compose\.yaml")]
     [TestCase("hint-names-a-refused-option", $"kafkachaos plan . --cluster production --controllers 3 {Topic}", 0, "KRaft is assumed")]
     [TestCase("render-hint-mixes-releases", "kafkachaos plan . --cluster production", 0, @"CHART -f \S*production.yaml \|")]
     [TestCase("own-topics-file", $"{Gate} {Topic}", 1, "config/topics.yaml")]
