@@ -144,8 +144,10 @@ public sealed record RunImpact
 
     private string? LossBeside(string? told)
     {
-        var count = $"{Plurals.Count(LostRecords ?? 0)} of {Plurals.Count(AcknowledgedRecords)} acknowledged records";
-        var isTold = LostRecords > 0 && UnreadRecords == 0 && Brevity.Has(told ?? "", count);
+        var lost = LostRecords ?? 0;
+        string[] counts = [$"{Plurals.Count(lost)} of {Plurals.Count(AcknowledgedRecords)}", Plurals.Count(lost)];
+        var isTold = lost > 0 && UnreadRecords == 0
+            && counts.Any(count => Brevity.Has(told ?? "", $"{count} acknowledged records were lost"));
         return isTold ? null : $"Records lost: {DescribeLoss()}.";
     }
 
