@@ -1,4 +1,3 @@
-using System.Runtime.CompilerServices;
 using KafkaChaos.Model;
 
 namespace KafkaChaos.Planning;
@@ -77,11 +76,7 @@ internal abstract record Change(string Remedy, string Label)
     private sealed record Combined(string Remedy, IReadOnlyList<Change> Edits)
         : Change(Remedy, Names.And(Edits.Select(edit => edit.Label)))
     {
-        // A search tries many lists that begin with the same edits, and an edit may place every partition again.
-        private static readonly ConditionalWeakTable<Change, ConditionalWeakTable<Topology, Topology>> Applied = [];
-
-        public override Topology Apply(Topology topology) =>
-            Edits.Aggregate(topology, (changed, edit) => Applied.GetOrCreateValue(edit).GetValue(changed, edit.Apply));
+        public override Topology Apply(Topology topology) => Edits.Aggregate(topology, (changed, edit) => edit.Apply(changed));
 
         public override ProducerLoad Apply(ProducerLoad producer) =>
             Edits.Aggregate(producer, (changed, edit) => edit.Apply(changed));

@@ -138,51 +138,31 @@ internal sealed record ReplicaSpread() : Change(Remedies.SpreadReplicas, "replic
         var places = topology.Brokers.ToDictionary(broker => broker.Name, broker => (broker.Zone, Site: topology.DomainOf(broker)));
         var load = rows.SelectMany(row => row).CountBy(name => name).ToDictionary();
 
-        // A plan tries this many times, so it must not look at every broker for every replica, nor allocate for each zone.
+        // A plan tries this many times, so it must not look at every broker for every replica.
         var zones = brokers.Index()
             .GroupBy(broker => places[broker.Item.Name], broker => (load.GetValueOrDefault(broker.Item.Name), broker.Index))
-            .Select(zone => (Place: zone.Key, Brokers: new SortedSet<(int Load, int Index)>(zone)))
-            .ToArray();
+            .ToDictionary(zone => zone.Key, zone => new SortedSet<(int Load, int Index)>(zone));
         return [.. rows.Select(row => row.Count < replication ? Extend([.. row]) : [.. row.Take(replication)])];
 
         List<string> Extend(List<string> row)
         {
-            var taken = row.ConvertAll(places.GetValueOrDefault);
             while (row.Count < Math.Min(replication, brokers.Count))
             {
-                var (own, best) = (-1, default((int InSite, int InZone, (int Load, int Index) Broker)));
-                for (var zone = 0; zone < zones.Length; zone++)
-                {
-                    var (inSite, inZone) = CountIn(taken, zones[zone].Place);
-                    var idlest = inZone == 0 ? zones[zone].Brokers.Min : IdlestBeside(row, zones[zone].Brokers);
-                    if (idlest is { } broker && (own < 0 || (inSite, inZone, broker).CompareTo(best) < 0))
-                    {
-                        (own, best) = (zone, (inSite, inZone, broker));
-                    }
-                }
-
-                row.Add(brokers[best.Broker.Index].Name);
-                taken.Add(zones[own].Place);
-                zones[own].Brokers.Remove(best.Broker);
-                zones[own].Brokers.Add((best.Broker.Load + 1, best.Broker.Index));
+                var taken = row.ConvertAll(places.GetValueOrDefault);
+                var idlest =
+                    from zone in zones
+                    from broker in zone.Value.Where(broker => !row.Contains(brokers[broker.Index].Name)).Take(1)
+                    select (Place: zone.Key, Broker: broker);
+                var (own, next) = idlest.MinBy(choice => (
+                    taken.Count(place => place.Site == choice.Place.Site),
+                    taken.Count(place => place.Zone == choice.Place.Zone),
+                    choice.Broker));
+                row.Add(brokers[next.Index].Name);
+                zones[own].Remove(next);
+                zones[own].Add((next.Load + 1, next.Index));
             }
 
             return row;
         }
-
-        (int Load, int Index)? IdlestBeside(List<string> row, SortedSet<(int Load, int Index)> zone) =>
-            zone.Where(broker => !row.Contains(brokers[broker.Index].Name)).Cast<(int, int)?>().FirstOrDefault();
-    }
-
-    private static (int InSite, int InZone) CountIn(List<(string Zone, string Site)> taken, (string Zone, string Site) place)
-    {
-        var (inSite, inZone) = (0, 0);
-        foreach (var (zone, site) in taken)
-        {
-            inSite += site == place.Site ? 1 : 0;
-            inZone += zone == place.Zone ? 1 : 0;
-        }
-
-        return (inSite, inZone);
     }
 }

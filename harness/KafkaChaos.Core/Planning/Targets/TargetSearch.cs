@@ -44,7 +44,7 @@ internal sealed class TargetSearch(Topology today, TargetQuestion question)
         while (known.Concat(PlanChanges.OfSettings(layout, question.Acks)).FirstOrDefault(IsNew) is { } next)
         {
             changes.Add(next);
-            layout = Change.Of(next).Apply(layout);
+            layout = next.Apply(layout);
         }
 
         return changes;
