@@ -17,6 +17,9 @@ internal sealed class ResultDocument(Judgement judgement)
     private List<string> Notes =>
         field ??= [.. Remarks.Notes(judgement), .. Remarks.OfResult(judgement, _summary.Timeline), .. Remarks.OfTuning(judgement)];
 
+    private string UntoldFigures => field ??= FactText.Sentences(
+        Affected.ByLoss(judgement, $"{_summary.Sentence} {_summary.Why}"), judgement.Impact?.Beside(_summary.Sentence));
+
     // A pass tells them in its sentence. Beside a failure they need an action of their own: nothing restarts the team's nodes.
     private string[] Restarts => judgement is { Verdict: not Verdict.Passed, Workaround: { } restarts } ? [restarts] : [];
 
@@ -27,7 +30,8 @@ internal sealed class ResultDocument(Judgement judgement)
         var chosen = new Choice([.. _summary.Timeline.Where(IsNeeded)], [.. Restarts, .. Remarks.Essential(judgement)]);
         foreach (var add in Additions())
         {
-            chosen = Brevity.WordsIn(string.Join(' ', Brief(add(chosen), report).Quote())) <= MaxWords ? add(chosen) : chosen;
+            var larger = add(chosen);
+            chosen = Brevity.WordsIn(string.Join(' ', Brief(larger, report).Quote())) <= MaxWords ? larger : chosen;
         }
 
         return Brief(chosen, report);
@@ -94,10 +98,8 @@ internal sealed class ResultDocument(Judgement judgement)
 
     private Document Brief(Choice choice, string report)
     {
-        var told = $"{_summary.Sentence} {_summary.Why}";
-        var figures = FactText.Sentences(Affected.ByLoss(judgement, told), judgement.Impact?.Beside(_summary.Sentence));
         var untoldNotes = Notes.Except(choice.Notes).Count();
-        return Answer(choice, figures).Paragraph(CheckTally.Of(judgement, _summary, untoldNotes)).File("Report", report);
+        return Answer(choice, UntoldFigures).Paragraph(CheckTally.Of(judgement, _summary, untoldNotes)).File("Report", report);
     }
 
     private Document Answer(Choice choice, string? figures)

@@ -94,10 +94,8 @@ internal sealed class InitHarm
 
     private static Unit UnitOf(Topology topology) => topology.Unknown.Contains(Unit.Domain) ? Unit.Zone : Unit.Domain;
 
-    private static Plan PlanOf(Topology topology) => Plans.Of("suite", topology, Acks.All, new PlanScope(Pairs: false, Transient: false));
-
     private static SurvivalDemand DemandOf(Topology topology, IReadOnlyList<AcceptedHarm> accepted) =>
-        SurvivalDemand.Of(topology, PlanOf(topology), UnitOf(topology), accepted);
+        new ImportGate(UnitOf(topology), Acks.All, accepted).DemandOf(topology);
 
     /// <returns>All that the suite accepts then; null if it leaves harm open, which the user has been told.</returns>
     private List<AcceptedHarm>? AddHarms(
@@ -164,7 +162,7 @@ internal sealed class InitHarm
         string?[] lines =
         [
             .. HarmWords.Of(missing).Select(harm => $"Today, {harm}."),
-            .. topologies.Take(missing.Count > 0 ? 1 : 0).Select(topology => PlanOf(topology).Advice),
+            .. topologies.Take(missing.Count > 0 ? 1 : 0).Select(topology => new TargetLayout(topology, new(Acks.All)).Sentence),
             .. sends.Damage,
             .. sends.Doubts,
             .. sends.Warnings,

@@ -46,11 +46,7 @@ internal sealed class ImportGate(Unit unit, TopicAcks acks, params IReadOnlyList
         return outcome;
     }
 
-    public SurvivalDemand DemandOf(Topology topology)
-    {
-        var plan = Plans.Of("imported", topology, acks, new PlanScope(Pairs: false, Transient: false));
-        return SurvivalDemand.Of(topology, plan, unit, accepted);
-    }
+    public SurvivalDemand DemandOf(Topology topology) => SurvivalDemand.Of(topology, Plans.OfLosses(topology, acks), unit, accepted);
 
     // Options that fit one reading of the files may be refused for another.
     private static ImportResult? TryImport(Func<ImportResult> import)

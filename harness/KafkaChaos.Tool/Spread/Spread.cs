@@ -37,7 +37,7 @@ internal static class Spread
             var (file, name) = layout.Key;
             var isBuiltIn = file.Path is { } path && builtIn.Contains(Path.GetFullPath(path));
             var topology = layout.First().Item.Read.Required.Topology;
-            columns.Add(new SpreadColumn(name, topology, PlanOf(name, topology), sites)
+            columns.Add(new SpreadColumn(name, topology, Plans.OfLosses(topology, Acks.All), sites)
             {
                 Argument = isBuiltIn ? file.Name : file.Path ?? file.Name,
                 IsBuiltIn = isBuiltIn,
@@ -91,7 +91,7 @@ internal static class Spread
 
         var waits = new LayoutWaits(item.Read.Required, topology);
         return
-            from loss in PlanOf(layout.Name, topology).Rows
+            from loss in Plans.OfLosses(topology, Acks.All).Rows
             where loss is { Kind: LossKind.Single, Unit: Unit.Domain, Nodes.Count: > 0 }
             let site = topology.DomainOf(topology.NodeNamed(loss.Nodes[0]))
             let losesRecords = loss.Topics.Any(topic => topic.LostByPowerLoss.Answer == Answer.Yes)
@@ -116,6 +116,4 @@ internal static class Spread
             Consumers = loss.Groups is { Answer: not Answer.Yes } ? [MayStop.AnyName] : [],
         };
     }
-
-    private static Plan PlanOf(string name, Topology topology) => Plans.Of(name, topology, Acks.All, new PlanScope(Pairs: false, Transient: false));
 }

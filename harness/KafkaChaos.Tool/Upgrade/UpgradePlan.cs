@@ -76,11 +76,12 @@ internal sealed record UpgradePlan(
             .Concat(RestartChecks.Of(topology, stages))
             .Concat(UnfinishedMigration.Doubts(topology))
             .Distinct().OrderBy(obstacle => obstacle.Urgency);
+        var stays = FixedBug.Along(topology, stages).ToLookup(bug => bug.Stays);
         var plan = new UpgradePlan(name, today.Version, target.QualifiedVersion, platform.Name, [], stages, [.. obstacles])
         {
             Files = platform.IsByHand ? [.. StageFile.Of(facts, stages)] : [],
-            FixedBugs = [.. FixedBug.Along(topology, stages).Where(bug => !bug.Stays)],
-            RemainingBugs = [.. FixedBug.Along(topology, stages).Where(bug => bug.Stays)],
+            FixedBugs = [.. stays[false]],
+            RemainingBugs = [.. stays[true]],
             Setup = UpgradeRunbook.SetupOf(facts, stages),
             NotJudged = UnjudgedLayers.Of(topology, platform, stages),
             Way = $"from {ProjectVersion.Name(today.Kind, today.QualifiedVersion)} to {goal.NameOfEnd(topology)}",

@@ -107,7 +107,20 @@ internal static class Plans
            },
     ];
 
-    /// <summary>The same, with the harm that shared folders and storage which doesn't last add.</summary>
+    /// <summary>A plan of single losses for a decision. It has no words and no target, whose search plans many times.</summary>
+    internal static Plan OfLosses(Topology topology, TopicAcks acks)
+    {
+        topology = topology.AtLaunch;
+        var table = new LossTable(topology, acks);
+        var single = SingleLosses(topology, table);
+        return new("", acks.Weakest, table.Topics, [], WithStorage(topology, table, single), [], [])
+        {
+            TopicAcks = acks,
+            Partitions = PartitionLoss.Of(topology, single, acks),
+        };
+    }
+
+    /// <summary>The single losses, with the harm that shared folders and storage which doesn't last add.</summary>
     internal static List<PlanRow> WithStorage(Topology topology, TopicAcks acks)
     {
         var table = new LossTable(topology, acks);
