@@ -65,7 +65,8 @@ internal static class TopologyText
                 cluster.HasRacks ? $"{Note($"racks: {sources.Racks}")}\n" : $"  racks: false{Note(sources.Racks)}\n");
             if (cluster.HasRacks && draft.Brokers.Any(broker => broker.Rack is not null && broker.Rack != broker.Zone))
             {
-                Groups(text, "racks", "  ", draft.Brokers.GroupBy(broker => broker.Rack ?? broker.Zone!).Select(rack => (rack.Key, (IReadOnlyList<string>)[.. rack.Select(names.Of)])));
+                var racks = draft.Brokers.GroupBy(broker => broker.Rack ?? broker.Zone!, names.Of);
+                Groups(text, "racks", "  ", racks.Select(rack => (rack.Key, (IReadOnlyList<string>)[.. rack])));
             }
 
             if (draft.ControllerMinimum is { } minimum)
@@ -148,7 +149,8 @@ internal static class TopologyText
     {
         foreach (var (place, (name, nodes)) in groups.Index())
         {
-            text.Append(place == 0 ? $"{indent}{key}:\n" : "").Append(CultureInfo.InvariantCulture, $"{indent}  {YamlText.Word(name)}: {YamlText.List(nodes.Select(YamlText.Word))}\n");
+            text.Append(place == 0 ? $"{indent}{key}:\n" : "")
+                .Append(CultureInfo.InvariantCulture, $"{indent}  {YamlText.Word(name)}: {YamlText.List(nodes.Select(YamlText.Word))}\n");
         }
     }
 
@@ -170,7 +172,11 @@ internal static class TopologyText
         if (draft.Cluster.Groups.Count > 0)
         {
             text.Append("  groups:\n");
-            draft.Cluster.Groups.ForEach(group => text.Append(CultureInfo.InvariantCulture, $"    {group.Name}: {YamlText.List(group.Voters.Select(voter => YamlText.Word(names[voter])))}\n"));
+            foreach (var group in draft.Cluster.Groups)
+            {
+                var voters = YamlText.List(group.Voters.Select(voter => YamlText.Word(names[voter])));
+                text.Append(CultureInfo.InvariantCulture, $"    {group.Name}: {voters}\n");
+            }
         }
 
         if (draft.Cluster.Weights.Count > 0)

@@ -55,7 +55,10 @@ internal sealed class ResultDocument(Judgement judgement)
     public static Document Story(RunSummary summary, params IEnumerable<string?> facts) =>
         new Document().Paragraph([summary.Sentence, .. facts]).Diagnosis(summary.Why, summary.Remedy);
 
-    public static IEnumerable<ListItem> Timeline(IReadOnlyList<TimelineEntry> events)
+    /// <summary>The same with its timeline, as plain text.</summary>
+    public static string Quote(RunSummary summary) => string.Join('\n', Story(summary).List(Timeline(summary.Timeline)).Quote());
+
+    private static IEnumerable<ListItem> Timeline(IReadOnlyList<TimelineEntry> events)
     {
         var width = events.Select(entry => Durations.Tenths(entry.At).Length).DefaultIfEmpty().Max();
         return events.OrderBy(entry => entry.At)

@@ -13,8 +13,13 @@ internal static class PlaceNames
     {
         var all = zones.ToList();
         return [.. all.Select((zone, index) =>
-            index > 0 && IsOneRegion([zone, all[index - 1]]) ? zone[RegionOf(zone).Length..] : zone)];
+            index > 0 && IsOneRegion([zone, all[index - 1]]) ? WithoutRegion(zone) : zone)];
     }
+
+    /// <summary>Such as <c>ap-northeast-2a, 2b, 2c</c>.</summary>
+    public static string List(IEnumerable<string> zones) => string.Join(", ", WithoutRepeatedRegions(zones));
+
+    public static string WithoutRegion(string zone) => zone[RegionOf(zone).Length..];
 
     /// <summary>Such as <c>2a-2b</c>, for a site that nobody has named.</summary>
     /// <param name="zones">Those of the site.</param>
@@ -22,7 +27,7 @@ internal static class PlaceNames
     public static string ShortSiteName(IReadOnlyList<string> zones, int index)
     {
         var hasOneRegion = IsOneRegion(zones);
-        var name = string.Join('-', zones.Select(zone => hasOneRegion ? zone[RegionOf(zone).Length..] : zone));
+        var name = string.Join('-', zones.Select(zone => hasOneRegion ? WithoutRegion(zone) : zone));
         return zones.Count == 1 ? zones[0] : name.Length <= LongestShortName ? name : NumberedSiteName(index);
     }
 

@@ -82,7 +82,7 @@ internal static class SharedMachines
     private static void DoubtSplit(Draft draft, List<FoundNode> nodes)
     {
         draft.SplitMachine = $"{Remark.List(nodes.Select(node => node.Name))} share a machine";
-        var zones = string.Join(", ", PlaceNames.WithoutRepeatedRegions(nodes.Select(node => node.Zone!).Distinct().Order(StringComparer.Ordinal)));
+        var zones = PlaceNames.List(nodes.Select(node => node.Zone!).Distinct().Order(StringComparer.Ordinal));
         draft.Cluster.Doubt(
             Part.Zones,
             $"{draft.SplitMachine}, but are in the zones {zones}.",

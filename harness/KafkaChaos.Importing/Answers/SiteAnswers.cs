@@ -34,7 +34,8 @@ internal static class SiteAnswers
             return;
         }
 
-        var question = $"Which of the zones {Names.Zones(zones)} share a site or its power? Write them with commas, such as {zones[0]},{zones[1]}, and a blank between sites; {None} if each has its own.";
+        var question = $"Which of the zones {Names.Zones(zones)} share a site or its power? "
+            + $"Write them with commas, such as {zones[0]},{zones[1]}, and a blank between sites; {None} if each has its own.";
         answers.Ask?.Invoke(new(Askable.SameSite, question) { Assumed = "unknown" });
         draft.Cluster.Say(Part.Domains, $"Which zones share a site? The files don't say, so plans can't tell whether you can lose one. If {zones[0]} and {zones[1]} do, import again with {Option} {zones[0]},{zones[1]}. If none do, use {Option} {None}.");
     }
@@ -44,7 +45,9 @@ internal static class SiteAnswers
     {
         const StringSplitOptions Words = StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries;
         var sites = values.Select(value => value.Split('=', 2, StringSplitOptions.TrimEntries))
-            .Select(parts => (Name: parts.Length == 2 ? parts[0] : null, Zones: (IReadOnlyList<string>)[.. parts[^1].Split(',', Words).Distinct()]))
+            .Select(parts => (
+                Name: parts.Length == 2 ? parts[0] : null,
+                Zones: (IReadOnlyList<string>)[.. parts[^1].Split(',', Words).Distinct()]))
             .ToList();
         return sites.FindAll(site =>
             site.Name is not null || !sites.Exists(other => other.Name is not null && other.Zones.SequenceEqual(site.Zones)));
@@ -65,7 +68,8 @@ internal static class SiteAnswers
             var name = given.ElementAtOrDefault(index).Name;
             if (name is not null && (zones.Count == 0 || name.Length is 0 or > LongestName || others.Contains(name)))
             {
-                var rule = $"expected NAME=ZONES such as east=a,b, with a name of at most {LongestName} characters that no other site or zone has";
+                var rule = $"expected NAME=ZONES such as east=a,b, "
+                    + $"with a name of at most {LongestName} characters that no other site or zone has";
                 throw Refusal.Of(Option, rule, $"{name}={string.Join(',', zones)}");
             }
 

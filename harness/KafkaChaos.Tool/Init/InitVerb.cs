@@ -71,10 +71,7 @@ internal static class InitVerb
 
     private static int Show(ParseResult parsed, Document document)
     {
-        // A script can search for a note that is one line.
-        var console = StandardOutput.Console();
-        console.Profile.Width = console.Profile.Out.IsTerminal ? console.Profile.Width : int.MaxValue;
-        TerminalRenderer.Write(console, document, Details.AreWanted(parsed));
+        TerminalRenderer.Write(StandardOutput.Searchable(), document, Details.AreWanted(parsed));
         return ExitCode.Passed;
     }
 }

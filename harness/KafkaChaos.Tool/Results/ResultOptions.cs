@@ -118,7 +118,7 @@ internal sealed class ResultOptions(params string[] ownFormats)
         if (AreForPeople(parsed))
         {
             WriteChecksIfVerbose(parsed, batch, page);
-            RehearsalDocument.Write(StandardOutput.Console(), table, batch, page);
+            Show(parsed, RehearsalDocument.WithRuns(table, batch, page));
             GitHubReport.Tell(batch);
             return;
         }

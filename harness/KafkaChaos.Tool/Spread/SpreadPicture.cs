@@ -90,7 +90,7 @@ internal static class SpreadPicture
     }
 
     // The caption has the region.
-    private static string LabelOf(Zone zone) => PlaceNames.WithoutRepeatedRegions([zone.Name, zone.Name])[1];
+    private static string LabelOf(Zone zone) => PlaceNames.WithoutRegion(zone.Name);
 
     private static List<Node> NodesOf(Topology topology, Zone zone) => [.. topology.Nodes.Where(node => node.Zone == zone.Name)];
 

@@ -362,7 +362,7 @@ internal static class OutageAnswers
         var restart = run.Judge().Impact!.Interventions.Single();
 
         Assert.That(restart.Exits, Is.Not.Empty.And.All.Property(nameof(NodeExit.Error)).EqualTo(Error));
-        Assert.That(Story(RunSummary.Of(run.Judge())), Does.Match("kafka-lab-1 exited.* its old ZooKeeper session"));
+        Assert.That(ResultDocument.Quote(RunSummary.Of(run.Judge())), Does.Match("kafka-lab-1 exited.* its old ZooKeeper session"));
         Assert.That(RunPage.Of(run, run.Judge()), Does.Contain(Error).And.Contain("KafkaChaos started it again"));
         AssertQuorumLostIn(run, "shutdown of zookeeper-lab-1");
         AssertPassesUnlessTheTopicWasUnknown(run);
@@ -406,7 +406,7 @@ internal static class OutageAnswers
         Assert.That((impact.LostRecords, impact.UnreadRecords), Is.EqualTo(((long?)null, impact.AcknowledgedRecords)));
         Assert.That(impact.ToString(), Does.Match(@"^Records lost: unknown\. (\d+) of \1 were not read back\."));
         Assert.That(
-            Story(summary),
+            ResultDocument.Quote(summary),
             Does.Contain("without the metadata of payments").And.Contain("Invalid cluster.id").And.Contain("and was not back"));
         Assert.That(summary.Why, Does.StartWith("After the file damage"));
         Assert.That(RunPage.Of(run, run.Judge()), Does.Not.Contain("Kafka removed").And.Not.Contain("stopped until the undo"));
@@ -448,7 +448,4 @@ internal static class OutageAnswers
         run.Judge().Findings.Single(finding => finding.Property == check);
 
     private static Trial TrialOf(RecordedRun run) => run.Judge().Trial!;
-
-    private static string Story(RunSummary summary) =>
-        string.Join('\n', ResultDocument.Story(summary).List(ResultDocument.Timeline(summary.Timeline)).Quote());
 }

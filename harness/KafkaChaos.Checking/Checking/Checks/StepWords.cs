@@ -52,7 +52,7 @@ internal static class StepWords
     {
         Target.Nodes nodes => string.Join(", ", nodes.Names),
         Target.Machines machines => $"machine {string.Join(", ", machines.Names)}",
-        Target.Zones zones => $"zone {string.Join(", ", PlaceNames.WithoutRepeatedRegions(zones.Names))}",
+        Target.Zones zones => $"zone {PlaceNames.List(zones.Names)}",
         Target.Domains domains => $"site {string.Join(", ", domains.Names)}",
         Target.HolderOf { Role: Role.ZooKeeperLeader } => "the ZooKeeper leader",
         Target.HolderOf { Role: Role.Controller } => "the controller",

@@ -53,7 +53,7 @@ internal sealed class BatchDocument(BatchResult batch, Func<BatchEntry, string?>
 
     /// <summary>Whether a sentence about a suite's accepted line asks for nothing, as that about an expired one does.</summary>
     /// <remarks>Shards keep only the sentence.</remarks>
-    public static bool IsSettled(string sentence) =>
+    private static bool IsSettled(string sentence) =>
         sentence.StartsWith("Accepted:", StringComparison.Ordinal) || sentence.StartsWith("Accepted until ", StringComparison.Ordinal);
 
     /// <summary>Such as <c>  62 s</c>; empty for a run that took no time.</summary>

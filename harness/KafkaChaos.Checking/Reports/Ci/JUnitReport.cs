@@ -42,7 +42,7 @@ internal static class JUnitReport
         if (run.Judgement is null)
         {
             var element = run.Outcome == BatchOutcome.Skipped ? Skipped : Error;
-            return [new("run", element, BatchOutcomes.Word(run.Outcome), summary.Sentence, Quote(summary))];
+            return [new("run", element, BatchOutcomes.Word(run.Outcome), summary.Sentence, ResultDocument.Quote(summary))];
         }
 
         var cases = Cases(run.Judgement, summary);
@@ -66,7 +66,7 @@ internal static class JUnitReport
     }
 
     private static Case WithStory(Case test, RunSummary summary) =>
-        test with { Message = summary.Sentence, Text = $"{Quote(summary)}\n\nIn full: {test.Text}" };
+        test with { Message = summary.Sentence, Text = $"{ResultDocument.Quote(summary)}\n\nIn full: {test.Text}" };
 
     private static Case[] Unasked(Judgement judgement)
     {
@@ -83,7 +83,8 @@ internal static class JUnitReport
     private static Case[] Damage(Judgement judgement, RunSummary summary) => judgement switch
     {
         { ExpectedDamage: { } damage } => [WithStory(new("damage", Skipped, "damage", damage, damage), summary)],
-        { Outage: { } outage } => [new("damage", Skipped, "damage", outage, Quote(new RunSummary(outage, judgement.OutageCause, null)))],
+        { Outage: { } outage } =>
+            [new("damage", Skipped, "damage", outage, ResultDocument.Quote(new RunSummary(outage, judgement.OutageCause, null)))],
         _ => [],
     };
 
@@ -100,9 +101,6 @@ internal static class JUnitReport
         var text = string.Join('\n', CheckList.Reasons(finding, int.MaxValue).Quote().Prepend(statement));
         return new(name, element, VerdictWords.Word(finding), statement, text) { Output = finding.Note };
     }
-
-    private static string Quote(RunSummary summary) =>
-        string.Join('\n', ResultDocument.Story(summary).List(ResultDocument.Timeline(summary.Timeline)).Quote());
 
     private static string Write(IReadOnlyList<Suite> suites)
     {

@@ -95,7 +95,7 @@ internal sealed class Sentences(NotableChange story)
         var detail = phase switch
         {
             Phase.StartingCluster =>
-                $": {members}, {brokers} in {Plurals.Noun(zones.Count, "zone")} {string.Join(", ", PlaceNames.WithoutRepeatedRegions(zones))}",
+                $": {members}, {brokers} in {Plurals.Noun(zones.Count, "zone")} {PlaceNames.List(zones)}",
             Phase.WarmingUp when story.Scenario.Load is not null => " until every producer writes and the cluster has settled",
             Phase.Load when story.Scenario.Load is { } load && double.IsInfinity(load.Rate) => ": as fast as possible",
             Phase.Load when story.Scenario.Load is { } load => FormattableString.Invariant($": {load.Rate:0.##} records per second"),

@@ -44,7 +44,7 @@ internal sealed record Loss(Unit Unit, IReadOnlyList<(string Name, IReadOnlyList
             .GroupBy(zone => zone.Domain)
             .Select(domain => One(
                 Unit.Domain,
-                $"site {domain.Key} ({string.Join(", ", PlaceNames.WithoutRepeatedRegions(domain.Select(zone => zone.Name)))})",
+                $"site {domain.Key} ({PlaceNames.List(domain.Select(zone => zone.Name))})",
                 topology.Visible.Where(node => domainOf[node.Zone] == domain.Key)))
             .OfType<Loss>()];
     }

@@ -103,9 +103,6 @@ internal static class UnknownPlaces
         var ids => $"brokers {Names.And(ids.Select(id => $"{id}"))} were down when the cluster was imported",
     };
 
-    /// <summary>Such sentences among all that a verdict says nothing about.</summary>
-    public static IEnumerable<string> Among(IEnumerable<string> notChecked) => notChecked.Where(sentence => sentence is Zones or Sites or Voters or Unseen or Topics or Unconfirmed);
-
     /// <summary>What it would mean if two of the zones were one building.</summary>
     public static IEnumerable<string> SharedSites(Topology topology, LossTable table)
     {

@@ -5,13 +5,19 @@ namespace KafkaChaos.Scenarios;
 /// <summary>Reads where a fault goes.</summary>
 internal sealed class TargetReader : SectionReader<Target>
 {
-    private static readonly Field<IReadOnlyList<Placed<string>>> Node = new("node", new NamesReader("a node or a list of nodes", new PlaceNameReader(Unit.Node)),
+    private static readonly Field<IReadOnlyList<Placed<string>>> Node = new(
+        "node",
+        new NamesReader("a node or a list of nodes", new PlaceNameReader(Unit.Node)),
         "These nodes, by name.");
-    private static readonly Field<IReadOnlyList<Placed<string>>> Machine = new("machine", new NamesReader("a machine or a list of machines", new PlaceNameReader(Unit.Machine)),
+    private static readonly Field<IReadOnlyList<Placed<string>>> Machine = new(
+        "machine",
+        new NamesReader("a machine or a list of machines", new PlaceNameReader(Unit.Machine)),
         "Every node on these machines. A node without a named machine is one by itself.");
     private static readonly Field<IReadOnlyList<Placed<string>>> Zone = new("zone", new NamesReader("a zone or a list of zones"),
         "Every node of these zones.");
-    private static readonly Field<IReadOnlyList<Placed<string>>> Domain = new("domain", new NamesReader("a site or a list of sites", new PlaceNameReader(Unit.Domain)),
+    private static readonly Field<IReadOnlyList<Placed<string>>> Domain = new(
+        "domain",
+        new NamesReader("a site or a list of sites", new PlaceNameReader(Unit.Domain)),
         "Every node of these sites.")
     {
         Alias = "site",

@@ -1,16 +1,13 @@
 using KafkaChaos.Checking;
-using Spectre.Console;
 
 namespace KafkaChaos.Tool;
 
 /// <summary>A rehearsal's one verdict, and a row for each stage. Its page adds what a change ticket needs.</summary>
 internal static class RehearsalDocument
 {
-    public static void Write(IAnsiConsole console, UpgradeTable table, BatchResult runs, string page)
-    {
-        console.WriteLine();
-        TerminalRenderer.Write(console, Of(table).Append(new BatchDocument(runs).Entries()).File("Report", page));
-    }
+    /// <summary>With the runs, and the path of the page.</summary>
+    public static Document WithRuns(UpgradeTable table, BatchResult runs, string page) =>
+        Of(table).Append(new BatchDocument(runs).Entries()).File("Report", page);
 
     public static Document Of(UpgradeTable table)
     {

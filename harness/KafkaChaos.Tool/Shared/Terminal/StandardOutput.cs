@@ -8,6 +8,8 @@ internal static class StandardOutput
     // Wide enough for a table with sentences in it, and narrow enough for the log page of a CI system.
     private const int WidthOfFiles = 120;
 
+    private const int Unwrapped = 100_000;
+
     public static IAnsiConsole Console() => On(System.Console.Out, AnsiSupport.Detect);
 
     /// <param name="widest">Columns that are used where there are more.</param>
@@ -15,6 +17,15 @@ internal static class StandardOutput
     {
         var console = Console();
         console.Profile.Width = Math.Min(console.Profile.Width, widest);
+        return console;
+    }
+
+    /// <summary>In a log or a pipe, a sentence stays on one line, where a search finds it.</summary>
+    /// <param name="widest">Columns that a terminal uses where it has more.</param>
+    public static IAnsiConsole Searchable(int widest = Unwrapped)
+    {
+        var console = Console(widest);
+        console.Profile.Width = console.Profile.Out.IsTerminal ? console.Profile.Width : Unwrapped;
         return console;
     }
 

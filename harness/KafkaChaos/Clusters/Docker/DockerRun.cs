@@ -72,7 +72,7 @@ internal sealed class DockerRun(DockerEngine engine, DockerOptions options, Acti
 
     private async Task PrepareOtherHostsAsync(Topology topology, CancellationToken token)
     {
-        var zones = Hosts.All.Select(host => $"{host.Host!.Name}: {string.Join(", ", PlaceNames.WithoutRepeatedRegions(host.Host.Zones))}");
+        var zones = Hosts.All.Select(host => $"{host.Host!.Name}: {PlaceNames.List(host.Host.Zones)}");
         say($"zones by host: {string.Join("; ", zones)}");
         var agent = await GetAgentImageAsync(token);
         await HostImages.CopyAsync(Hosts, [.. Images.Values.Select(image => image.RunsAs), agent], say, token);

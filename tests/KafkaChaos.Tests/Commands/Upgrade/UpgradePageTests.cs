@@ -65,7 +65,7 @@ internal sealed class UpgradePageTests
         var (console, text) = Sample.Plain(120);
 
         var result = table.Conclude(runs);
-        RehearsalDocument.Write(console, table, result, "upgrade.html");
+        TerminalRenderer.Write(console, RehearsalDocument.WithRuns(table, result, "upgrade.html"));
 
         Assert.That(Sample.Seen(text).Trim(), Does.StartWith("This doesn't tell").And.Match("passed +whole-way"));
         Assert.That(Sample.Seen(text).Split('\n'), Has.One.StartsWith("Report:").And.None.Contains("scenario passed"));
