@@ -1,5 +1,6 @@
 using System.CommandLine;
 using KafkaChaos.Benchmarks;
+using KafkaChaos.Runs;
 using KafkaChaos.Tool;
 
 var scenario = new Argument<string>("scenario") { Description = "Whose topology is started.", DefaultValueFactory = _ => BuiltIns.Default };
@@ -58,12 +59,22 @@ service.SetAction((parsed, token) => ServiceBenchmark.RunAsync(parsed.GetValue(v
 var names = new Argument<string[]>("defect") { Description = "Which ones. Default: all.", Arity = ArgumentArity.ZeroOrMore }
     .AcceptOnlyFromAmong([.. Defect.All.Select(defect => defect.Name)]);
 var defectRuns = Home.RunsOption();
-var defects = new Command("defects", "How many planted and real bugs the release scenarios catch.") { names, defectRuns };
+var needs = new Option<string[]>("--need") { Description = "Only the real bugs with this need. Several: given again." }
+    .AcceptOnlyFromAmong([.. BugNeed.All.Select(need => need.Word)]);
+var defects = new Command("defects", "How many planted and real bugs the release scenarios and the rehearsal catch.")
+{
+    names, needs, defectRuns,
+};
 defects.SetAction((parsed, token) =>
 {
-    var asked = parsed.GetValue(names) ?? [];
-    var chosen = Defect.All.Where(defect => asked.Length == 0 || asked.Contains(defect.Name));
-    return DefectsBenchmark.RunAsync([.. chosen], parsed.GetValue(defectRuns)!, token);
+    var chosen = Defect.Choose(parsed.GetValue(names) ?? [], parsed.GetValue(needs) ?? []);
+    if (chosen.Count == 0)
+    {
+        Console.Error.WriteLine($"{needs.Name}: none of the named bugs has this need; give only names, or only needs");
+        return Task.FromResult(ExitCode.BadInput);
+    }
+
+    return DefectsBenchmark.RunAsync(chosen, parsed.GetValue(defectRuns)!, token);
 });
 if (args is [ServiceBenchmark.RelayCommand, var bootstrap])
 {

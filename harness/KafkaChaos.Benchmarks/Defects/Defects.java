@@ -1,3 +1,7 @@
+import java.io.File;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
 /** The defects, as patches of ZooKeeper 3.9.4 and Kafka 3.9.2. Defect.cs says what each does, and which harm counts. */
 final class Defects {
     private static final String SERVER = "org.apache.zookeeper.server.";
@@ -10,15 +14,34 @@ final class Defects {
     /** The arguments are kafka or zookeeper, and a folder with copies of its jars. */
     public static void main(String[] arguments) throws Exception {
         Patcher patcher = new Patcher(arguments[1]);
-        if (arguments[0].equals("kafka")) {
+        String release = releaseOf(arguments[0], new File(arguments[1]));
+        if (release.equals("kafka-3.9.2")) {
             plantInKafka(patcher);
             RealBugs.putIntoKafka(patcher);
-        } else {
+        } else if (release.equals("zookeeper-3.9.4")) {
             plantInZooKeeper(patcher);
             RealBugs.putIntoZooKeeper(patcher);
         }
 
+        UpgradeBugs.putInto(patcher, release);
+        if (patcher.isEmpty()) {
+            throw new IllegalArgumentException("No patch is for " + release + ".");
+        }
+
         patcher.save();
+    }
+
+    /** The main jar has a name such as kafka_2.13-3.9.2.jar or zookeeper-3.9.4.jar. */
+    private static String releaseOf(String software, File folder) {
+        Pattern mainJar = Pattern.compile(software + "(?:_[0-9.]+)?-([0-9.]+)\\.jar");
+        for (String name : folder.list()) {
+            Matcher match = mainJar.matcher(name);
+            if (match.matches()) {
+                return software + "-" + match.group(1);
+            }
+        }
+
+        throw new IllegalArgumentException(folder + " has no jar of " + software + ".");
     }
 
     private static void plantInZooKeeper(Patcher patcher) throws Exception {

@@ -6,31 +6,42 @@ using KafkaChaos.Clusters;
 using KafkaChaos.Model;
 using KafkaChaos.Reports;
 using KafkaChaos.Runs;
-using KafkaChaos.Scenarios;
 using KafkaChaos.Tool;
 
 namespace KafkaChaos.Benchmarks;
 
-/// <summary>Counts the planted and real bugs that the scenarios with the tag <c>release</c> catch, one at a time.</summary>
+/// <summary>Counts the bugs that the <c>release</c> scenarios and the rehearsal of an upgrade catch, one at a time.</summary>
 internal static class DefectsBenchmark
 {
     public static async Task<int> RunAsync(IReadOnlyList<Defect> defects, string runs, CancellationToken token)
     {
         using var engine = await DockerEngine.ConnectAsync(token);
+        var source = new ImageSource(engine, Home.Files, Console.Error.WriteLine);
         var counts = new List<CatchCount>();
         foreach (var ofImage in defects.GroupBy(defect => (defect.Release, NeedsPatch: defect.Published is null)))
         {
-            var image = ofImage.Key.NeedsPatch ? await BuildAsync(engine, ofImage.Key.Release, token) : null;
+            var (release, needsPatch) = ofImage.Key;
+            List<string> images = [];
             try
             {
+                if (needsPatch)
+                {
+                    images.Add(await BuildAsync(engine, source, release, token));
+                    var used = ofImage.SelectMany(defect => defect.ReadScenario().Required.NodeReleases);
+                    foreach (var sound in used.Where(other => other.Kind == release.Kind).Except([release]))
+                    {
+                        images.Add(await TagAsync(engine, source, sound, token));
+                    }
+                }
+
                 foreach (var defect in ofImage)
                 {
-                    counts.Add(await CountAsync(defect, image, runs, token));
+                    counts.Add(await CountAsync(defect, runs, token));
                 }
             }
             finally
             {
-                if (image is not null)
+                foreach (var image in images)
                 {
                     await engine.Client.Images.DeleteImageAsync(image, new ImageDeleteParameters(), CancellationToken.None);
                 }
@@ -45,19 +56,28 @@ internal static class DefectsBenchmark
         return ExitCode.Passed;
     }
 
-    private static string SoftwareOf(Release release) => release.Kind == NodeKind.Kafka ? "kafka" : "zookeeper";
+    private static string ImageOf(Release release) => $"{Defect.RepositoryOf(release)}:{release.Version}";
 
-    /// <returns>A name that no run uses unless its topology states it.</returns>
-    private static async Task<string> BuildAsync(DockerEngine engine, Release release, CancellationToken token)
+    // A topology names one image for all releases of an upgrade, so those without the bug need that name, too.
+    private static async Task<string> TagAsync(
+        DockerEngine engine, ImageSource source, Release release, CancellationToken token)
     {
-        var source = new ImageSource(engine, Home.Files, Console.Error.WriteLine);
         var sound = await source.GetAsync(release.Kind, release.Version, ImageFlavour.Any, token);
-        var software = SoftwareOf(release);
+        var tag = new ImageTagParameters { RepositoryName = Defect.RepositoryOf(release), Tag = release.Version };
+        await engine.Client.Images.TagImageAsync(sound.Reference, tag, token);
+        return ImageOf(release);
+    }
+
+    private static async Task<string> BuildAsync(
+        DockerEngine engine, ImageSource source, Release release, CancellationToken token)
+    {
+        var sound = await source.GetAsync(release.Kind, release.Version, ImageFlavour.Any, token);
+        var software = Defect.SoftwareOf(release);
 
         // An image that was built here has its class path in a file.
         var ofBuilt = release.Kind == NodeKind.Kafka ? "/opt/kafka/libs" : "/opt/zookeeper/lib";
         var folder = sound.Archive is null ? sound.ClassPath[^1][..^"/*".Length] : ofBuilt;
-        var name = $"kafkachaos-defective/{software}:{release.Version}";
+        var name = ImageOf(release);
         var script = Path.Combine(Home.Files, "harness/KafkaChaos.Benchmarks/Defects/build");
         var built = await Cli.Wrap("bash").WithArguments([script, software, sound.Reference, folder, name])
             .WithEnvironmentVariables(variables => variables.Set(engine.Endpoint.Variable.Name, engine.Endpoint.Variable.Value))
@@ -67,13 +87,13 @@ internal static class DefectsBenchmark
             $"The defects can't be planted in {release}.",
             script,
             built.StandardError.Trim(),
-            "a JDK, Javassist, and the classes that Defects.java and RealBugs.java name",
+            "a JDK, Javassist, and the classes that the patches name",
             "install what is missing, or correct the patch");
     }
 
-    private static async Task<CatchCount> CountAsync(Defect defect, string? image, string runs, CancellationToken token)
+    private static async Task<CatchCount> CountAsync(Defect defect, string runs, CancellationToken token)
     {
-        var count = await CatchCount.MeasureAsync(defect, () => IsCaughtAsync(defect, image, runs, token));
+        var count = await CatchCount.MeasureAsync(defect, () => IsCaughtAsync(defect, runs, token));
         if (count.Runs > 1)
         {
             var verdict = count.IsCaught ? "which counts" : "which doesn't count";
@@ -83,24 +103,9 @@ internal static class DefectsBenchmark
         return count;
     }
 
-    /// <param name="defect">Its scenario is read.</param>
-    /// <param name="image">The one with the patches; null for a published release.</param>
-    private static ReadResult ReadScenario(Defect defect, string? image)
+    private static async Task<bool> IsCaughtAsync(Defect defect, string runs, CancellationToken token)
     {
-        var patched = $$"""image: { name: "{{image}}", env: { KAFKACHAOS_DEFECT: {{defect.Name}} } }""";
-        var team = $"""
-            {SoftwareOf(defect.Release)}:
-              version: {defect.Release.Version}
-              {(image is null ? "" : patched)}
-            """;
-        var software = YamlEdit.Map(YamlDocument.Parse(team, defect.Name, new Problems()));
-        var label = defect.IsReal ? "with a real bug" : "with a planted defect";
-        return ReleaseVariant.With(BuiltInScenarios.Read(defect.Scenario)!, software, label);
-    }
-
-    private static async Task<bool> IsCaughtAsync(Defect defect, string? image, string runs, CancellationToken token)
-    {
-        var read = ReadScenario(defect, image);
+        var read = defect.ReadScenario();
         RunResult result;
         using (var view = ProgressView.Create())
         {
@@ -115,10 +120,10 @@ internal static class DefectsBenchmark
             .ToList();
         var outcome = defect.Judge(logLines, failed);
 
-        // Only the scenarios for real bugs make random choices.
+        // Only the release scenarios for real bugs make random choices.
         var words = outcome switch
         {
-            DefectOutcome.Caught when defect.IsReal => $"caught with seed {read.Required.Seed}",
+            DefectOutcome.Caught when defect is { IsReal: true, Way: null } => $"caught with seed {read.Required.Seed}",
             DefectOutcome.Caught => "caught",
             DefectOutcome.Missed => "missed",
             _ => "never acted",

@@ -11,8 +11,10 @@ import javassist.CannotCompileException;
 import javassist.ClassPool;
 import javassist.CtClass;
 import javassist.CtMethod;
+import javassist.expr.Expr;
 import javassist.expr.ExprEditor;
 import javassist.expr.MethodCall;
+import javassist.expr.NewExpr;
 
 /**
  * Inserts code into the classes of a folder of jars. The code is in Javassist's dialect of Java, where $1 is the first
@@ -31,6 +33,10 @@ final class Patcher {
         CtClass type = pool.get(className);
         patched.add(type);
         return new Place(defect, List.of(type.getDeclaredMethods(methodName)), className + "." + methodName);
+    }
+
+    boolean isEmpty() {
+        return patched.isEmpty();
     }
 
     /** Replaces the classes within their jars. */
@@ -75,12 +81,30 @@ final class Patcher {
 
         /** In the code, $proceed($$) is the call that it replaces, and $0 that call's target. */
         Place inPlaceOf(String callee, String code) throws CannotCompileException {
-            List<MethodCall> replaced = new ArrayList<>();
+            return replace(callee, code);
+        }
+
+        /** The same for a call of a constructor. */
+        Place inPlaceOfNew(String className, String code) throws CannotCompileException {
+            return replace("new " + className, code);
+        }
+
+        private Place replace(String callee, String code) throws CannotCompileException {
+            List<Expr> replaced = new ArrayList<>();
             for (CtMethod method : methods) {
                 method.instrument(new ExprEditor() {
                     @Override
                     public void edit(MethodCall call) throws CannotCompileException {
-                        if (call.getMethodName().equals(callee)) {
+                        visit(call, call.getMethodName());
+                    }
+
+                    @Override
+                    public void edit(NewExpr call) throws CannotCompileException {
+                        visit(call, "new " + call.getClassName());
+                    }
+
+                    private void visit(Expr call, String called) throws CannotCompileException {
+                        if (called.equals(callee)) {
                             call.replace(expand(code));
                             replaced.add(call);
                         }
