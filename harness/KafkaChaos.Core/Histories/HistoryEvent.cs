@@ -98,6 +98,7 @@ namespace KafkaChaos.Histories;
 [JsonDerivedType(typeof(MigrationEnded), "migration-ended")]
 [JsonDerivedType(typeof(BrokerHung), "broker-hung")]
 [JsonDerivedType(typeof(ClusterSurveyed), "survey")]
+[JsonDerivedType(typeof(WorkDone), "work")]
 [JsonDerivedType(typeof(MetricsCompared), "metrics-compared")]
 [JsonDerivedType(typeof(MembersChanged), "members")]
 [JsonDerivedType(typeof(TopicLaidOut), "topic-layout")]

@@ -66,6 +66,17 @@ internal sealed record Scenario(
         ? [.. Topology.Topics.Where(topic => topic.Settings.ContainsKey("retention.ms") && !load.Uses(topic.Name))]
         : [];
 
+    /// <summary>Whether it has rounds of everyday work.</summary>
+    internal bool DoesEverydayWork => WorksWith(NodeKind.Kafka) || WorksWith(NodeKind.ZooKeeper);
+
+    /// <summary>The name of the Java clients that do everyday work.</summary>
+    internal const string Worker = "kafkachaos-work";
+
+    /// <summary>Whether its everyday work goes to a software. ZooKeeper gets it only where it is the subject.</summary>
+    internal bool WorksWith(NodeKind software) => software == NodeKind.Kafka
+        ? (TestsRelease || Topology.Rehearsal is not null) && Topology.Topics.Count > 0
+        : Topology.Rehearsal?.Replaces(software) ?? (TestsRelease && Topology.Kafka is null);
+
     /// <summary>The ZooKeeper sessions that compete for a lock; null if there are none.</summary>
     internal LockLoad? Locks { get; init; }
 

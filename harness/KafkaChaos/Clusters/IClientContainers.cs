@@ -22,12 +22,18 @@ internal sealed record ClientLaunch(
     IReadOnlyDictionary<string, string> Environment,
     IReadOnlyDictionary<string, string> Files)
 {
-    /// <summary>Null unless Java runs a class that Kafka's image doesn't have.</summary>
-    public JavaClass? Class { get; init; }
+    /// <summary>Null unless Java runs classes that the image doesn't have.</summary>
+    public JavaArchive? OwnClasses { get; init; }
+
+    /// <summary>The release in whose image Java runs; null if the program decides.</summary>
+    public Release? RunsIn { get; init; }
+
+    /// <summary>Whether its input stays open for <see cref="IClientContainer.WriteLineAsync"/>.</summary>
+    public bool ReadsInput { get; init; }
 }
 
-/// <summary>A compiled class without a package, and the folder in which a container gets it.</summary>
-internal sealed record JavaClass(string Folder, string Name, byte[] Content);
+/// <summary>A jar, and the path at which a container gets it.</summary>
+internal sealed record JavaArchive(string Path, byte[] Content);
 
 /// <summary>What can be done to a client's process. One that has ended ignores it.</summary>
 internal enum ClientSignal
@@ -43,6 +49,9 @@ internal interface IClientContainer : IAsyncDisposable
 {
     /// <summary>The next line of its output or its errors, cut if it is very long; null once it has ended.</summary>
     ValueTask<string?> ReadLineAsync(CancellationToken cancellationToken);
+
+    /// <summary>A process that has ended ignores it.</summary>
+    Task WriteLineAsync(string line, CancellationToken cancellationToken);
 
     Task SignalAsync(ClientSignal signal);
 

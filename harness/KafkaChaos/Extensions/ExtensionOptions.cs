@@ -62,6 +62,11 @@ internal sealed record ExtensionOptions
             yield return new SurveyExtension(scenario, rehearsal);
         }
 
+        if (scenario.DoesEverydayWork)
+        {
+            yield return new WorkExtension(scenario);
+        }
+
         if (Monitoring is not null || scenario.Expect.Alerts.Count > 0)
         {
             yield return new MonitoringExtension(scenario, Monitoring ?? new(AlertRules.Own, Exporter), say);

@@ -1,3 +1,4 @@
+using KafkaChaos.Clusters;
 using KafkaChaos.Model;
 
 namespace KafkaChaos.Nemeses;
@@ -11,6 +12,9 @@ internal interface IStepHooks
     /// <summary>Surrounds a step that is due. It tells <paramref name="takeAsync"/> for how long it put the step off.</summary>
     Task AroundStepAsync(int index, Step step, Func<TimeSpan, Task> takeAsync, CancellationToken cancellationToken) =>
         takeAsync(TimeSpan.Zero);
+
+    /// <summary>A stage of an upgrade has restarted a node, and others are still to come.</summary>
+    Task BetweenNodesAsync(int index, INode restarted, CancellationToken cancellationToken) => Task.CompletedTask;
 }
 
 /// <summary>A step of an extension. Its wait is a part of the wait before the scenario's next step.</summary>

@@ -76,7 +76,7 @@ internal sealed class Nemesis(
     private MembershipSteps MemberSteps => field ??= new(Work);
 
     // It remembers the nodes' files.
-    private UpgradeStages UpgradeStages => field ??= new(Work, Migration is null ? null : MigrationSteps);
+    private UpgradeStages UpgradeStages => field ??= new(Work, Migration is null ? null : MigrationSteps, Extensions);
 
     private MemberWork Work => field ??= new(
         faults,

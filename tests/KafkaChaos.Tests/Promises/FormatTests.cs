@@ -45,6 +45,7 @@ public sealed class FormatTests
     [TestCase("format-24")]
     [TestCase("format-25")]
     [TestCase("format-26")]
+    [TestCase("format-27")]
     public async Task Run_OfAnEarlierFormat_KeepsTheVerdictOfEveryFinding(string name)
     {
         var folder = Path.Combine(FirstVersion.Folder, "..", name);

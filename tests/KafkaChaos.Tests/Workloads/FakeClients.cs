@@ -13,6 +13,8 @@ internal sealed class FakeClients(Func<ClientLaunch, IEnumerable<string>> lines)
 
     public ConcurrentQueue<ClientLaunch> Launches { get; } = [];
 
+    public ConcurrentQueue<string> Input { get; } = [];
+
     public ConcurrentQueue<ClientSignal> Signals { get; } = [];
 
     public Task<IClientContainer> StartAsync(ClientLaunch launch, CancellationToken cancellationToken)
@@ -41,6 +43,12 @@ internal sealed class FakeClients(Func<ClientLaunch, IEnumerable<string>> lines)
             first.MoveNext() ? first.Current
             : owner.LastLines is not null && await _last.Reader.WaitToReadAsync(cancellationToken) ? await _last.Reader.ReadAsync(cancellationToken)
             : null;
+
+        public Task WriteLineAsync(string line, CancellationToken cancellationToken)
+        {
+            owner.Input.Enqueue(line);
+            return Task.CompletedTask;
+        }
 
         public Task SignalAsync(ClientSignal signal)
         {

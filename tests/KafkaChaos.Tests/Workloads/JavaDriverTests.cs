@@ -1,4 +1,5 @@
 using System.Buffers.Binary;
+using System.IO.Compression;
 using System.Security.Cryptography;
 using CliWrap;
 using CliWrap.Buffered;
@@ -9,30 +10,29 @@ using NUnit.Framework;
 
 namespace KafkaChaos.Tests.Workloads;
 
-/// <summary>The Java driver is committed compiled, because neither a build nor Kafka's images have a compiler.</summary>
+/// <summary>The Java programs are committed compiled, because neither a build nor Kafka's images have a compiler.</summary>
 internal sealed class JavaDriverTests
 {
     private const int Java8 = 52;
     private const string Release = "3.9.2";
 
-    private static string Driver =>
-        Path.Combine(Repository.Root, "harness", "KafkaChaos", "Workloads", "Containers", "Drivers", JavaTools.Transactional);
+    private static string Folder => Path.Combine(Repository.Root, "harness", "KafkaChaos", "Java");
 
-    // Compilers differ in their output, so the file names its source instead.
+    // Compilers differ in their output, so the file names its sources instead.
     [Test]
-    public async Task CompiledClass_IsOfTheCurrentSource()
+    public async Task CompiledClasses_AreOfTheCurrentSources()
     {
-        var (source, compiled) = ($"{Driver}.java", $"{Driver}.base64");
-        var hash = Convert.ToHexStringLower(SHA256.HashData(await File.ReadAllBytesAsync(source)));
-        var header = $"# Compiled from {Path.GetFileName(source)} with SHA-256 {hash}";
-        if (Renewal.IsWanted)
+        var sources = Directory.GetFiles(Folder, "*.java").Order(StringComparer.Ordinal).ToList();
+        var compiled = Path.Combine(Folder, "classes.base64");
+        var hash = Convert.ToHexStringLower(SHA256.HashData([.. sources.SelectMany(File.ReadAllBytes)]));
+        var header = $"# A jar of the sources in this folder, which have the SHA-256 {hash}";
+        if (Renewal.IsWanted && File.ReadLines(compiled).First() != header)
         {
-            var text = Convert.ToBase64String(await CompileAsync(source), Base64FormattingOptions.InsertLineBreaks);
+            var text = Convert.ToBase64String(await CompileAsync(sources), Base64FormattingOptions.InsertLineBreaks);
             await File.WriteAllTextAsync(compiled, $"{header}\n{text.ReplaceLineEndings("\n")}\n");
         }
 
-        var lines = await File.ReadAllLinesAsync(compiled);
-        Assert.That(lines[0], Is.EqualTo(header), Renewal.Advice(nameof(JavaDriverTests), compiled));
+        Assert.That(File.ReadLines(compiled).First(), Is.EqualTo(header), Renewal.Advice(nameof(JavaDriverTests), compiled));
     }
 
     [Test]
@@ -43,30 +43,36 @@ internal sealed class JavaDriverTests
 
         var launch = ClientLaunches.Of(ClientTask.Of("b:1", load, new("orders", 1, 3, 2), "0"));
 
-        Assert.That(BinaryPrimitives.ReadInt16BigEndian(launch.Class!.Content.AsSpan(6)), Is.EqualTo(Java8));
-        Assert.That(launch.Command, Has.Member(launch.Class.Name));
+        using var jar = new ZipArchive(new MemoryStream(launch.OwnClasses!.Content));
+        using var compiled = jar.GetEntry($"{JavaTools.Transactional}.class")!.Open();
+        var header = new byte[8];
+        compiled.ReadExactly(header);
+        Assert.That(BinaryPrimitives.ReadInt16BigEndian(header.AsSpan(6)), Is.EqualTo(Java8));
+        Assert.That(launch.Command, Has.Member(JavaTools.Transactional));
         Assert.That(launch.Files[ClientLaunches.PropertiesFile], Does.Contain("transactional.id=ledger\n"));
     }
 
     [TestCase(true)]
     [TestCase(false)]
-    public void Image_WithAFurtherFolder_KeepsKafkasJars(bool isBuilt)
+    public void Image_WithAFurtherJar_KeepsKafkasJars(bool isBuilt)
     {
         var image = isBuilt ? NodeImage.Built(NodeKind.Kafka, Release) : NodeImage.Official(NodeKind.Kafka, Release);
 
         Assert.That(image.WithClassesIn("/own").ClassPath, Is.EqualTo((string[])["-cp", "/opt/kafka/libs/*:/own"]));
     }
 
-    private static async Task<byte[]> CompileAsync(string source)
+    private static async Task<byte[]> CompileAsync(List<string> sources)
     {
         var jars = Distributions.Of(Repository.Root).Find(NodeKind.Kafka, Release);
         Assert.That(jars, Is.Not.Null, $"Set {Distributions.Variable} to a folder with kafka-{Release}/libs.");
         var folder = Directory.CreateTempSubdirectory("kafkachaos-driver-");
         try
         {
-            await Cli.Wrap("javac").WithArguments(["--release", "8", "-cp", $"{jars}/*", "-d", folder.FullName, source])
+            await Cli.Wrap("javac").WithArguments(["--release", "8", "-cp", $"{jars}/*", "-d", folder.FullName, .. sources])
                 .ExecuteBufferedAsync();
-            return await File.ReadAllBytesAsync(folder.GetFiles().Single().FullName);
+            using var jar = new MemoryStream();
+            await ZipFile.CreateFromDirectoryAsync(folder.FullName, jar);
+            return jar.ToArray();
         }
         finally
         {

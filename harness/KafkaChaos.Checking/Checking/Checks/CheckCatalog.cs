@@ -24,6 +24,6 @@ internal static class CheckCatalog
         AnomalyWords.BackwardReadRow, AnomalyWords.ConsumedReorderedRow, AnomalyWords.ConsumedMovedRow,
         AnomalyWords.ConsumedAbortedRow, AnomalyWords.ConsumedPhantomRow, TopicAvailabilityWords.Row,
         TopicOffsetsWords.Row, PlacementWords.Row, RecoveryWords.Row, PrefillWords.Row, DataRecoveryWords.Row,
-        UpgradeComparisonWords.Row, AlertReactionsWords.Row, LeftoversWords.Row,
+        UpgradeComparisonWords.Row, EverydayWorkWords.Row, AlertReactionsWords.Row, LeftoversWords.Row,
     ];
 }

@@ -35,6 +35,7 @@ namespace KafkaChaos.Histories;
 /// <item>23: <c>moment-awaited</c>, <c>round-undone</c>, the field <c>asked</c> of <c>start-deferred</c>,
 /// <c>limited</c> for a <c>heal</c>, and <c>acknowledged</c> and <c>czxid</c> for a znode that differs.</item>
 /// <item>25: <c>untracked-writes</c>, and the field <c>unseenEnd</c>.</item>
+/// <item>28: <c>work</c>.</item>
 /// </list>
 /// </remarks>
 internal sealed class RecordedEvidence
@@ -75,6 +76,9 @@ internal sealed class RecordedEvidence
 
     /// <summary>Whether the survey after a rollback created a topic.</summary>
     public bool TopicsAfterRollback => _format >= 16;
+
+    /// <summary>Whether rehearsals and release scenarios did rounds of everyday work.</summary>
+    public bool EverydayWork => _format >= 28;
 
     /// <summary>If a later version recorded it: its format and ours, in words. Else null.</summary>
     public string? NewerFormat => _format > HistoryFormat.Version

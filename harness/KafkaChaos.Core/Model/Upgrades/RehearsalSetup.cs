@@ -32,6 +32,8 @@ internal sealed record RehearsalSetup
         return topology.Rehearsal is { } setup ? topology with { Rehearsal = setup with { OldReleases = [.. old] } } : topology;
     }
 
+    public bool Replaces(NodeKind kind) => OldReleases.Any(release => release.Kind == kind);
+
     public bool IsOld(NodeKind kind, string? version) =>
         OldReleases.Any(release => release.Kind == kind && release.QualifiedVersion == version);
 }

@@ -57,7 +57,9 @@ internal sealed class RehearsedRuns(IReadOnlyDictionary<string, RecordedRun> run
                      let since = pause.After + lead
                      where since >= began && !(since >= next)
                      select pause.Length;
-        return new StageTimes(to - began, pauses.DefaultIfEmpty().Max());
+        var work = run.History.Of<WorkDone>().Where(round => round.Began > began && round.At < to)
+            .Aggregate(TimeSpan.Zero, (sum, round) => sum + (round.At - round.Began));
+        return new StageTimes(to - began - work, pauses.DefaultIfEmpty().Max());
     }
 
     // An ensemble without brokers has no producers. There, the writes are those of the session that may use any server.

@@ -50,7 +50,7 @@ internal sealed record RehearsalColumn(string Title, Func<UpgradeRow, string> Ce
 }
 
 /// <summary>What a stage took.</summary>
-/// <param name="Took">From its first step until its last took effect.</param>
+/// <param name="Took">From its first step until its last took effect, without the everyday work in between.</param>
 /// <param name="Pause">The longest time for which a partition took no record; null if that says nothing.</param>
 internal sealed record StageTimes(TimeSpan? Took, TimeSpan? Pause)
 {

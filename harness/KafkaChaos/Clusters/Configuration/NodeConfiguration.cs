@@ -133,7 +133,7 @@ internal sealed record NodeConfiguration(IReadOnlyDictionary<string, string> Fil
 
         // The last of several servers keeps its setting, because a new release must also start without a snapshot.
         var isSpared = topology.Ensemble.Skip(1).LastOrDefault()?.Name == node.Name;
-        if (topology.Rehearsal?.IsOld(NodeKind.ZooKeeper, image.Version) == true && !isSpared)
+        if (topology.Rehearsal?.Replaces(NodeKind.ZooKeeper) == true && !isSpared)
         {
             lines[ReplacedSettings.ZooKeeperSnapshots] = "40";
         }

@@ -43,14 +43,19 @@ internal sealed class SampleRecords(
             questions.Add(new(SurveySubject.Records, null, (_, _) => ConsumeAsync(ReadRecords)));
         }
 
-        var retentions = cluster.Brokers.Select(broker => settings.StatedFor(broker.Node, "offsets.retention.minutes"));
-        if (retentions.OfType<string>().All(minutes => Reaches(minutes, SafeRetention.TotalMinutes)))
+        if (KeepsOffsets(cluster, settings))
         {
             questions.Add(new(SurveySubject.Offsets, null, (_, _) => ConsumeAsync(ReadOffsets)));
         }
 
         return questions;
     }
+
+    /// <summary>Whether the brokers keep the offsets of an empty group for a whole run.</summary>
+    public static bool KeepsOffsets(ICluster cluster, EffectiveSettings settings) => cluster.Brokers
+        .Select(broker => settings.StatedFor(broker.Node, "offsets.retention.minutes"))
+        .OfType<string>()
+        .All(minutes => Reaches(minutes, SafeRetention.TotalMinutes));
 
     /// <summary>Whether a topic with these effective settings keeps a few records for a whole run.</summary>
     internal static bool KeepsRecords(IReadOnlyDictionary<string, string> topic) =>

@@ -34,7 +34,7 @@ internal sealed class SurveyExtension(Scenario scenario, RehearsalSetup rehearsa
         var taken = scenario.Steps.Take(index + 1).ToList();
         if (ClusterSurveyed.DueAfter(taken).Contains(index))
         {
-            await (HasKafka ? WaitForReplicasAsync(index, cancellationToken) : Task.CompletedTask);
+            await (HasKafka ? WaitForReplicasAsync(scenario, _stage!, index, cancellationToken) : Task.CompletedTask);
             await _survey!.RepeatAsync(taken, cancellationToken);
         }
     }
@@ -82,14 +82,14 @@ internal sealed class SurveyExtension(Scenario scenario, RehearsalSetup rehearsa
     }
 
     // A broker that is still catching up may not know all that the cluster has.
-    private Task WaitForReplicasAsync(int index, CancellationToken cancellationToken)
+    internal static Task WaitForReplicasAsync(Scenario scenario, RunStage stage, int index, CancellationToken cancellationToken)
     {
         var timeout = scenario.Steps.ElementAtOrDefault(index + 1)?.When?.Within
-            ?? Deadlines.Recovery(scenario, Observers.Cluster, Observers.Recorder.Snapshot());
+            ?? Deadlines.Recovery(scenario, stage.Observers.Cluster, stage.Observers.Recorder.Snapshot());
         return Wait.UntilAsync(
             $"all replicas to be in sync after step {index + 1}",
             timeout,
-            cancelled => _stage!.Nemesis.Timing.PollAsync(new Condition.FullInSync(), cancelled),
+            cancelled => stage.Nemesis.Timing.PollAsync(new Condition.FullInSync(), cancelled),
             cancellationToken);
     }
 }

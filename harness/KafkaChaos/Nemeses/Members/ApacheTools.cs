@@ -87,7 +87,8 @@ internal sealed class ApacheTools(ICluster cluster)
         node.ExecuteAsync(
             ["sh", "-c", $"printf '%s\\n' \"$@\" >{path}", "sh", .. text.Split('\n')], Stream.Null, cancellationToken);
 
-    private static async Task<ToolResult> JavaAsync(
+    /// <summary>Runs a class of a node's jars beside it.</summary>
+    public static async Task<ToolResult> JavaAsync(
         INode node, string input, IEnumerable<string> arguments, CancellationToken cancellationToken)
     {
         var java = Java(node, heap: "96m");

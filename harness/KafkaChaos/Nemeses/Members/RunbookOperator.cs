@@ -22,6 +22,9 @@ internal sealed class RunbookOperator(MemberWork work, MemberStep step, RunbookP
     /// <summary>Is told of each node that a restart has brought back: its name, when that began, and what was done.</summary>
     public Action<string, TimeSpan, string> Restarted { get; init; } = (_, _, _) => { };
 
+    /// <summary>May act between two nodes of a rolling restart.</summary>
+    public IReadOnlyList<IStepHooks> Extensions { get; init; } = [];
+
     public async Task WriteFilesAsync()
     {
         foreach (var (name, text) in part.Files)
@@ -140,7 +143,7 @@ internal sealed class RunbookOperator(MemberWork work, MemberStep step, RunbookP
     {
         var finder = restart.Modes ?? restart.Controller;
         var found = finder is null ? [] : await RunAsync(Workstation(finder.Tools), finder);
-        foreach (var node in OrderOf(restart, nodes, found))
+        foreach (var (place, node) in OrderOf(restart, nodes, found).Index())
         {
             var (began, software) = (work.Recorder.Now, node.Software);
             await work.StopAsync(step, [node]);
@@ -152,6 +155,7 @@ internal sealed class RunbookOperator(MemberWork work, MemberStep step, RunbookP
             await StartAsync([node], restart.Waits);
             var replaced = restart.Release is null ? "" : $"{software} replaced by {node.Software}, ";
             Restarted(node.Name, began, $"stopped, {replaced}serves again");
+            await EachAsync(place < nodes.Count - 1 ? Extensions : [], hooks => hooks.BetweenNodesAsync(step.Index, node, step.Token));
         }
 
         await FollowAsync(restart.Election is { } election ? [election] : []);

@@ -7,7 +7,8 @@ namespace KafkaChaos.Nemeses;
 /// <summary>Takes the steps of an upgrade by the actions of its runbook, and has the pollers follow the cluster.</summary>
 /// <param name="work">Starts and stops nodes.</param>
 /// <param name="migration">Null if the cluster stays with its metadata.</param>
-internal sealed class UpgradeStages(MemberWork work, MigrationStep? migration)
+/// <param name="extensions">May act between two restarts.</param>
+internal sealed class UpgradeStages(MemberWork work, MigrationStep? migration, IReadOnlyList<IStepHooks> extensions)
 {
     private readonly RunbookFiles _files = new(work);
     private readonly FailureRecord _failures = new(work.Recorder);
@@ -19,7 +20,7 @@ internal sealed class UpgradeStages(MemberWork work, MigrationStep? migration)
     {
         var (began, pending) = (work.Recorder.Now, nodes.Select(node => node.Name).ToList());
         var shell = new RunbookShell(work.Cluster, throttle: 0, await ClusterIdAsync(options, step.Token));
-        var follower = new RunbookOperator(work, step, part, shell, _files) { Restarted = Record };
+        var follower = new RunbookOperator(work, step, part, shell, _files) { Restarted = Record, Extensions = extensions };
         await _failures.RecordingAsync(step.Index, step.Fault, pending, () => options is FaultOptions.Migration how
             ? MigrateAsync(step, how, follower, part.Actions)
             : follower.FollowAsync(part.Actions));

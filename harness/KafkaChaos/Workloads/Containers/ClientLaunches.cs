@@ -15,6 +15,10 @@ internal static class ClientLaunches
     private const string TaskFile = $"{Folder}/client.json";
     private const string PythonReports = "reports.py";
 
+    /// <summary>The programs in the folder <c>Java</c>, compiled. The file's first line names their sources.</summary>
+    public static JavaArchive OwnClasses =>
+        field ??= new($"{Folder}/kafkachaos.jar", Convert.FromBase64String(Driver("classes.base64").Split('\n', 2)[1]));
+
     public static ClientLaunch Of(ClientTask task)
     {
         var program = task.Program;
@@ -22,7 +26,7 @@ internal static class ClientLaunches
         {
             return Launch(task, JavaTools.Command(task), JavaTools.Files(task)) with
             {
-                Class = task.WritesTransactions ? Compiled(JavaTools.Transactional) : null,
+                OwnClasses = task.WritesTransactions ? OwnClasses : null,
             };
         }
 
@@ -52,10 +56,6 @@ internal static class ClientLaunches
         using var text = new StreamReader(typeof(ClientLaunches).Assembly.GetManifestResourceStream($"drivers/{name}")!);
         return text.ReadToEnd();
     }
-
-    // The first line names the source.
-    private static JavaClass Compiled(string name) =>
-        new(Folder, name, Convert.FromBase64String(Driver($"{name}.base64").Split('\n', 2)[1]));
 
     private static ClientLaunch Launch(ClientTask task, IReadOnlyList<string> command, Dictionary<string, string> files) =>
         new(task.Client, task.Program, command, ImmutableDictionary<string, string>.Empty, files);

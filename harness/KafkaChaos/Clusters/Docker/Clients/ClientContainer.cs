@@ -1,3 +1,4 @@
+using System.Text;
 using Docker.DotNet;
 
 namespace KafkaChaos.Clusters;
@@ -44,6 +45,19 @@ internal sealed class ClientContainer : IClientContainer
         }
 
         return _lines.TryDequeue(out var line) ? line : null;
+    }
+
+    public async Task WriteLineAsync(string line, CancellationToken cancellationToken)
+    {
+        try
+        {
+            var bytes = Encoding.UTF8.GetBytes($"{line}\n");
+            await _stream.WriteAsync(bytes, 0, bytes.Length, cancellationToken);
+        }
+        // It has ended, which its output shows.
+        catch (IOException)
+        {
+        }
     }
 
     public async Task SignalAsync(ClientSignal signal)

@@ -40,7 +40,8 @@ internal sealed class ClientContainers(
     {
         var places =
             (scenario.Load?.Programs ?? []).Select(client => new ClientPlace(HostName(client.Name), client.Program.Zone));
-        return AddAsync([.. places], network, nodes, [], cancellationToken);
+        ClientPlace[] worker = scenario.DoesEverydayWork ? [new(HostName(Scenario.Worker), Zone: null)] : [];
+        return AddAsync([.. places, .. worker], network, nodes, [], cancellationToken);
     }
 
     /// <summary>Makes sandboxes at the next free addresses. They know each other, the nodes, and the other hosts.</summary>
@@ -70,7 +71,7 @@ internal sealed class ClientContainers(
             .Concat(nodes.Select(node => (Name: node.Node.HostName, node.Address)))
             .DistinctBy(host => host.Name)
             .ToDictionary();
-        var sandboxes = new Sandboxes(engine, run, network, hosts);
+        var sandboxes = new Sandboxes(engine, run, network, hosts) { AreSealed = Sandboxes.MustSeal(scenario.Topology) };
         var parent = ControlGroups.PathOf(sandboxes.ControlGroup, engine.SystemdDriver);
         var linked = await Task.WhenAll(places.Select(async place =>
         {
@@ -100,15 +101,15 @@ internal sealed class ClientContainers(
         {
             var containers = engine.Client.Containers;
             var files = launch.Files.ToDictionary(file => file.Key, file => Encoding.UTF8.GetBytes(file.Value));
-            if (launch.Class is { } own)
+            if (launch.OwnClasses is { } own)
             {
-                files[$"{own.Folder}/{own.Name}.class"] = own.Content;
+                files[own.Path] = own.Content;
             }
 
             // Not to be cancelled half way: the engine would make it all the same, after the cleanup had looked.
             var id = (await containers.CreateContainerAsync(Parameters(launch), CancellationToken.None)).ID;
             await ContainerFiles.PutAsync(containers, id, files, CancellationToken.None);
-            var attach = new ContainerAttachParameters { Stream = true, Stdout = true, Stderr = true };
+            var attach = new ContainerAttachParameters { Stream = true, Stdin = launch.ReadsInput, Stdout = true, Stderr = true };
             var stream = await containers.AttachContainerAsync(id, attach, CancellationToken.None);
             var container = new ClientContainer(engine, id, stream);
             try
@@ -134,8 +135,8 @@ internal sealed class ClientContainers(
 
     private CreateContainerParameters Parameters(ClientLaunch launch)
     {
-        var java = images.JavaOf(launch.Program);
-        java = launch.Class is { } own ? java?.WithClassesIn(own.Folder) : java;
+        var java = images.JavaOf(launch);
+        java = launch.OwnClasses is { } own ? java?.WithClassesIn(own.Path) : java;
         IReadOnlyList<string> command = java is null
             ? launch.Command
             : ["java", .. FrugalJava, .. java.ClassPath, .. java.JavaFlags, .. launch.Command];
@@ -146,6 +147,8 @@ internal sealed class ClientContainers(
             Env = [.. variables.Select(variable => $"{variable.Key}={variable.Value}")],
             Name = $"{run.Name}-{HostName(launch.Client)}-{Interlocked.Increment(ref _started)}",
             Labels = run.Labels(held),
+            OpenStdin = launch.ReadsInput,
+            AttachStdin = launch.ReadsInput,
             AttachStdout = true,
             AttachStderr = true,
             Healthcheck = new() { Test = ["NONE"] },

@@ -20,8 +20,12 @@ internal sealed class ClientImages(DockerEngine engine, IReadOnlyDictionary<Rele
     private readonly Dictionary<string, string> _pulled = [];
 
     /// <summary>Null if the client is not Java's.</summary>
-    public NodeImage? JavaOf(ClientProgram program) =>
-        program.JavaRelease is { } version ? releases[new(NodeKind.Kafka, version)] : null;
+    public NodeImage? JavaOf(ClientLaunch launch) => launch switch
+    {
+        { RunsIn: { } release } => releases[release],
+        { Program.JavaRelease: { } version } => releases[new(NodeKind.Kafka, version)],
+        _ => null,
+    };
 
     /// <summary>The image of any client but Java's.</summary>
     public string Of(ClientProgram program) => program.Image is { } own ? _pulled[own] : RecipeOf(program.Library!).Reference;

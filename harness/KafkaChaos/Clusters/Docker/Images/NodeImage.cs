@@ -60,12 +60,12 @@ internal sealed record NodeImage(string Reference, string Software, IReadOnlyLis
     public static NodeImage Debian { get; } =
         Built(NodeKind.ZooKeeper, "debian") with { Software = "ZooKeeper 3.8.0 of Debian", Version = "3.8.0" };
 
-    /// <summary>The same image of Kafka with a further folder on its class path, which no class-data archive fits.</summary>
-    public NodeImage WithClassesIn(string folder) => this with
+    /// <summary>The same image with a further jar on its class path, which no class-data archive fits.</summary>
+    public NodeImage WithClassesIn(string jar)
     {
-        ClassPath = ["-cp", $"{(Archive is null ? ClassPath[^1] : "/opt/kafka/libs/*")}:{folder}"],
-        Archive = null,
-    };
+        var built = Software.StartsWith("Kafka", StringComparison.Ordinal) ? "/opt/kafka/libs/*" : "/opt/zookeeper/lib/*";
+        return this with { ClassPath = ["-cp", $"{(Archive is null ? ClassPath[^1] : built)}:{jar}"], Archive = null };
+    }
 
     // The archives got their present name and layout with 3.5.5.
     private static string OfficialZooKeeperJars(string version) =>

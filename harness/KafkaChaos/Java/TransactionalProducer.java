@@ -10,9 +10,6 @@ import org.apache.kafka.common.serialization.StringSerializer;
 
 /**
  * A verifiable producer that writes transactions, which Kafka's own can't. It does what reports.py does for librdkafka.
- *
- * Kafka's images have no compiler, so TransactionalProducer.base64 has this class for Java 8. JavaDriverTests renews
- * that file, which holds only one class.
  */
 public final class TransactionalProducer {
     private static volatile boolean stopping;

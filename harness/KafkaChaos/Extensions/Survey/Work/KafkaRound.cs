@@ -1,0 +1,142 @@
+using Confluent.Kafka;
+using Confluent.Kafka.Admin;
+using KafkaChaos.Clusters;
+using KafkaChaos.Model;
+
+namespace KafkaChaos.Extensions.Survey;
+
+/// <summary>What both clients need for one round on Kafka.</summary>
+/// <param name="Number">From 1. Groups commit it as their offset.</param>
+/// <param name="Access">Names only the brokers that run.</param>
+/// <param name="Brokers">Those that get partitions. The one that was started last comes last.</param>
+/// <param name="Admin">The round's own.</param>
+/// <param name="Timeout">For each request.</param>
+internal sealed record KafkaRound(int Number, ClusterAccess Access, IReadOnlyList<INode> Brokers, IAdminClient Admin, TimeSpan Timeout)
+{
+    /// <summary>It lasts for the run, because Kafka deletes a group's offsets with their topic.</summary>
+    public const string LastingTopic = "kafkachaos-work";
+
+    public const int LastingPartitions = 2;
+
+    /// <summary>Of each new topic. No default of the brokers may remove a record, or give it another time.</summary>
+    public static IReadOnlyDictionary<string, string> TopicSettings { get; } = new Dictionary<string, string>
+    {
+        ["cleanup.policy"] = "delete",
+        ["retention.ms"] = "-1",
+        ["retention.bytes"] = "-1",
+        ["min.insync.replicas"] = "1",
+        ["message.timestamp.type"] = "CreateTime",
+    };
+
+    /// <summary>Those that the images of all brokers have.</summary>
+    public IReadOnlyList<string> Codecs { get; init; } = [];
+
+    /// <summary>It is new in each round, and each of the brokers leads one partition.</summary>
+    public string Topic => FormattableString.Invariant($"{LastingTopic}-librdkafka-{Number}");
+
+    public List<TopicPartition> Partitions => [.. Brokers.Select((_, index) => new TopicPartition(Topic, index))];
+
+    private int Milliseconds => (int)Timeout.TotalMilliseconds;
+
+    public IProducer<string, string?> Producer(ProducerConfig config)
+    {
+        (config.Acks, config.MaxInFlight, config.MessageTimeoutMs) = (Confluent.Kafka.Acks.All, 1, Milliseconds);
+        config.RetryBackoffMs = 25;
+        return new ProducerBuilder<string, string?>(config.To(Access)).SetLogHandler((_, _) => { }).Build();
+    }
+
+    public IConsumer<string, string?> Consumer(string group, IsolationLevel isolation = IsolationLevel.ReadUncommitted)
+    {
+        var config = new ConsumerConfig
+        {
+            GroupId = group,
+            IsolationLevel = isolation,
+            EnableAutoCommit = false,
+            EnablePartitionEof = true,
+            AutoOffsetReset = AutoOffsetReset.Earliest,
+            FetchWaitMaxMs = 50,
+            HeartbeatIntervalMs = 100,
+            SocketTimeoutMs = Milliseconds,
+        };
+        return new ConsumerBuilder<string, string?>(config.To(Access)).SetLogHandler((_, _) => { }).Build();
+    }
+
+    /// <summary>Writes the records of each partition as one batch, and waits for the acknowledgements.</summary>
+    /// <exception cref="KafkaException">A record was refused.</exception>
+    public void Write(IProducer<string, string?> producer, IReadOnlyList<Message<string, string?>> records, CancellationToken token)
+    {
+        var sent = Partitions.SelectMany(partition => records.Select(record => producer.ProduceAsync(partition, record, token))).ToList();
+        producer.Flush(token);
+        Task.WhenAll(sent).GetAwaiter().GetResult();
+    }
+
+    /// <summary>Reads from the beginning, until each partition has had its last record.</summary>
+    /// <returns>What each partition has.</returns>
+    /// <exception cref="TimeoutException">One never had it.</exception>
+    public List<List<Message<string, string?>>> Read(
+        IsolationLevel isolation, Func<ConsumeResult<string, string?>, bool> isLast, CancellationToken token)
+    {
+        using var reader = Consumer($"{LastingTopic}-reader", isolation);
+        reader.Assign(Partitions.Select(partition => new TopicPartitionOffset(partition, Offset.Beginning)));
+        var unread = Partitions.ToHashSet();
+        var records = Partitions.ConvertAll(_ => new List<Message<string, string?>>());
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(token);
+        limit.CancelAfter(Timeout);
+        while (unread.Count > 0)
+        {
+            token.ThrowIfCancellationRequested();
+            if (limit.IsCancellationRequested)
+            {
+                throw new TimeoutException($"only {records.Sum(partition => partition.Count)} records arrived");
+            }
+
+            if (reader.Consume(TimeSpan.FromMilliseconds(100)) is { } read)
+            {
+                records[read.Partition].AddRange(read.IsPartitionEOF ? [] : [read.Message]);
+                unread.RemoveWhere(partition => partition == read.TopicPartition && isLast(read));
+            }
+        }
+
+        return records;
+    }
+
+    /// <summary>The offsets of a group in the lasting topic, compared with what it has committed.</summary>
+    public string DescribeOffsets(string group, int committed, int partitions)
+    {
+        var asked = Enumerable.Range(0, partitions).Select(partition => new TopicPartition(LastingTopic, partition));
+        var options = new ListConsumerGroupOffsetsOptions { RequestTimeout = Timeout, RequireStableOffsets = true };
+        var answer = Admin.ListConsumerGroupOffsetsAsync([new(group, [.. asked])], options).GetAwaiter().GetResult();
+        return WorkPart.OfAll(answer[0].Partitions.Select(found =>
+            found.Offset == committed ? "as committed" : found.Offset.IsSpecial ? "no offset" : $"offset {found.Offset}"));
+    }
+
+    /// <summary>As a broker knows them now. A request for one topic could create it.</summary>
+    public List<PartitionMetadata> Describe(string topic) =>
+        Admin.GetMetadata(Timeout).Topics.Find(other => other.Topic == topic)?.Partitions ?? [];
+
+    /// <summary>Creates a topic, and waits until each broker knows it.</summary>
+    public void Create(WorkPart part, TopicSpecification topic)
+    {
+        topic.Configs = new(TopicSettings);
+        Admin.CreateTopicsAsync([topic], new() { RequestTimeout = Timeout, OperationTimeout = Timeout }).GetAwaiter().GetResult();
+        foreach (var broker in Brokers)
+        {
+            part.Until("known", () => Knows(broker, topic.Name) ? "known" : $"unknown to {broker.Name}");
+        }
+
+        part.Until("led", () => Describe(topic.Name) is [_, ..] all && all.TrueForAll(partition => partition.Leader >= 0) ? "led" : "no leader");
+    }
+
+    private bool Knows(INode broker, string topic)
+    {
+        try
+        {
+            EffectiveSettings.DescribeAsync(Admin, broker.Node, topic).GetAwaiter().GetResult();
+            return true;
+        }
+        catch (DescribeConfigsException unknown) when (unknown.Results[^1].Error.Code == ErrorCode.UnknownTopicOrPart)
+        {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,80 @@
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.NewPartitionReassignment;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.ElectionType;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.TopicPartition;
+
+/** Moves a partition to the broker that was started last, elects that one, and removes the old replica. */
+final class ReassignmentWork {
+    private final KafkaWork work;
+    private final TopicPartition partition;
+    private final int source;
+    private final int target;
+
+    ReassignmentWork(KafkaWork work) {
+        this.work = work;
+        partition = new TopicPartition("kafkachaos-work-moved-" + work.round.number(), 0);
+        source = work.brokers.get(0);
+        target = work.brokers.get(work.brokers.size() - 1);
+    }
+
+    void run(Round.Part part) {
+        if (source == target) {
+            part.skip("only one broker runs");
+        } else if (part.order("the creation of a topic with one replica", this::create)) {
+            try (KafkaConsumer<String, String> reader = work.consumer()) {
+                move(part, reader);
+            }
+
+            work.delete(part, partition.topic());
+        }
+    }
+
+    private void create() throws Exception {
+        work.create(partition.topic(), Collections.singletonList(Collections.singletonList(source)));
+        try (KafkaProducer<String, String> producer = work.producer()) {
+            producer.send(new ProducerRecord<>(partition.topic(), "key", "moved")).get();
+        }
+    }
+
+    private void move(Round.Part part, KafkaConsumer<String, String> reader) {
+        boolean isMoved = part.order("a reassignment that adds a replica", () -> reassign(target, source))
+            && part.await("the added replica", "old leads [new, old], 2 in sync", () -> describe(reader))
+            && part.await("the reassignments in progress", 0, () ->
+                work.admin.listPartitionReassignments(Collections.singleton(partition)).reassignments().get().size())
+            && part.order("a preferred election", () ->
+                work.admin.electLeaders(ElectionType.PREFERRED, Collections.singleton(partition)).partitions().get())
+            && part.await("the elected leader", "new leads [new, old], 2 in sync", () -> describe(reader))
+            && part.order("a reassignment that removes a replica", () -> reassign(target))
+            && part.await("the remaining replica", "new leads [new], 1 in sync", () -> describe(reader));
+        if (isMoved) {
+            List<TopicPartition> moved = Collections.singletonList(partition);
+            part.ask("a read of the moved record", () -> RecordWork.read(work, reader, moved, soFar -> !soFar.isEmpty()).get(0).value());
+        }
+    }
+
+    private void reassign(Integer... replicas) throws Exception {
+        Optional<NewPartitionReassignment> wanted = Optional.of(new NewPartitionReassignment(Arrays.asList(replicas)));
+        work.admin.alterPartitionReassignments(Collections.singletonMap(partition, wanted)).all().get();
+    }
+
+    private String describe(KafkaConsumer<String, String> reader) {
+        return KafkaWork.describe(reader, partition.topic()).stream()
+            .map(seen -> roleOf(seen.leader()) + " leads "
+                + Arrays.stream(seen.replicas()).map(this::roleOf).collect(Collectors.toList())
+                + ", " + seen.inSyncReplicas().length + " in sync")
+            .findAny()
+            .orElse("no such topic");
+    }
+
+    private String roleOf(Node broker) {
+        return broker == null ? "nobody" : broker.id() == target ? "new" : broker.id() == source ? "old" : "another";
+    }
+}
