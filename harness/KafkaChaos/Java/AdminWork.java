@@ -67,10 +67,10 @@ final class AdminWork {
         List<String> brokers = work.round.list("brokers");
         List<String> newest = brokers.subList(brokers.size() - 1, brokers.size());
         List<String> topics = work.round.list("topics");
+        Item ofTopics = new Setting(ConfigResource.Type.TOPIC, topics, topics, "file.delete.delay.ms");
         ConfigResource.Type broker = ConfigResource.Type.BROKER;
         return Arrays.asList(
-            work.round.begin("settings of topics", "", part -> setAndRemove(
-                part, "a setting of existing topics", new Setting(ConfigResource.Type.TOPIC, topics, topics, "file.delete.delay.ms"))),
+            work.round.begin("settings of topics", "", part -> setAndRemove(part, "a setting of existing topics", ofTopics)),
             work.round.begin("settings of brokers", "", part -> {
                 List<String> all = Collections.singletonList("");
                 setAndRemove(part, "a setting of all brokers", new Setting(broker, all, brokers, "log.cleaner.backoff.ms"));
@@ -82,7 +82,8 @@ final class AdminWork {
             begin("quotas", "the quota of a client with an odd name", isKept -> new Quota(isKept, "client-id", ODD)),
             begin("quotas", "the default quota of users", isKept -> new Quota(isKept, "user", null)),
             begin("quotas", "the default quota of clients", isKept -> new Quota(isKept, "client-id", null)),
-            begin("quotas", "the default quota of a user's clients", isKept -> new Quota(isKept, "user", ODD + "x", "client-id", null)),
+            begin("quotas", "the default quota of a user's clients",
+                isKept -> new Quota(isKept, "user", ODD + "x", "client-id", null)),
             begin("quotas", "the quota of an address", isKept -> new Quota(isKept, "ip", isKept ? "192.0.2.1" : "192.0.2.2")));
     }
 
@@ -140,7 +141,8 @@ final class AdminWork {
         @Override
         public String read() throws Exception {
             List<String> states = new ArrayList<>();
-            List<ConfigResource> owners = affected.stream().map(owner -> new ConfigResource(type, owner)).collect(Collectors.toList());
+            List<ConfigResource> owners =
+                affected.stream().map(owner -> new ConfigResource(type, owner)).collect(Collectors.toList());
             for (Config settings : work.admin.describeConfigs(owners).all().get().values()) {
                 states.add(VALUE.equals(settings.get(name).value()) ? PRESENT : ABSENT);
             }

@@ -72,7 +72,7 @@ final class GroupWork {
     }
 
     private static void commit(KafkaConsumer<String, String> member, long offset) {
-        member.commitSync(
-            member.assignment().stream().collect(Collectors.toMap(partition -> partition, partition -> new OffsetAndMetadata(offset))));
+        member.commitSync(member.assignment().stream()
+            .collect(Collectors.toMap(partition -> partition, partition -> new OffsetAndMetadata(offset))));
     }
 }

@@ -56,7 +56,8 @@ final class ReassignmentWork {
             && part.await("the remaining replica", "new leads [new], 1 in sync", () -> describe(reader));
         if (isMoved) {
             List<TopicPartition> moved = Collections.singletonList(partition);
-            part.ask("a read of the moved record", () -> RecordWork.read(work, reader, moved, soFar -> !soFar.isEmpty()).get(0).value());
+            part.ask("a read of the moved record", () ->
+                RecordWork.read(work, reader, moved, soFar -> !soFar.isEmpty()).get(0).value());
         }
     }
 

@@ -82,7 +82,7 @@ final class RecordWork {
         }
     }
 
-    void writeAndRead(Round.Part part) throws TimeoutException {
+    void writeAndRead(Round.Part part) {
         Map<String, Boolean> written = new LinkedHashMap<>();
         for (String codec : work.round.list("codecs")) {
             List<ProducerRecord<String, String>> batch = batchOf(codec, LARGE.substring(0, 200), "", null);
@@ -90,10 +90,8 @@ final class RecordWork {
         }
 
         written.put("large", part.order("a write of large records", () -> write(batchOf("large", LARGE))));
-        try (KafkaConsumer<String, String> reader = work.consumer()) {
-            Map<TopicPartition, Long> ends = reader.endOffsets(work.partitions);
-            List<ConsumerRecord<String, String>> records = read(work, reader, work.partitions,
-                soFar -> work.partitions.stream().allMatch(partition -> reader.position(partition) >= ends.get(partition)));
+        List<ConsumerRecord<String, String>> records = new ArrayList<>();
+        if (part.order("a read to the end", () -> records.addAll(readToTheEnd()))) {
             written.keySet().stream().filter(written::get).forEach(kind -> part.ask(
                 "a read of " + kind + " records", () -> contentOf(work, records, kind, RecordWork::describe)));
         }
@@ -114,14 +112,21 @@ final class RecordWork {
     private static String describe(ConsumerRecord<String, String> record) {
         String value = record.value();
         StringBuilder text = new StringBuilder(value == null ? "a tombstone"
-            : value.length() > 20 ? value.length() + " bytes with the hash " + value.hashCode()
-            : "'" + value + "'");
+            : value.length() + " bytes" + (LARGE.startsWith(value) ? "" : " that nobody wrote"));
         for (Header header : record.headers()) {
             text.append(' ').append(header.key()).append('=');
             text.append(header.value() == null ? null : new String(header.value(), StandardCharsets.UTF_8));
         }
 
         return text.toString();
+    }
+
+    private List<ConsumerRecord<String, String>> readToTheEnd() throws TimeoutException {
+        try (KafkaConsumer<String, String> reader = work.consumer()) {
+            Map<TopicPartition, Long> ends = reader.endOffsets(work.partitions);
+            return read(work, reader, work.partitions,
+                soFar -> work.partitions.stream().allMatch(partition -> reader.position(partition) >= ends.get(partition)));
+        }
     }
 
     private List<ProducerRecord<String, String>> batchOf(String key, String... values) {

@@ -62,7 +62,10 @@ final class TransactionWork {
     private void write(KafkaProducer<String, String> producer, String id, String value) throws Exception {
         producer.beginTransaction();
         List<Future<?>> sent = new ArrayList<>();
-        work.partitions.forEach(partition -> sent.add(producer.send(new ProducerRecord<>(work.topic, partition.partition(), id, value))));
+        for (TopicPartition partition : work.partitions) {
+            sent.add(producer.send(new ProducerRecord<>(work.topic, partition.partition(), id, value)));
+        }
+
         for (Future<?> acknowledgement : sent) {
             acknowledgement.get();
         }

@@ -108,7 +108,8 @@ internal sealed class UpgradeHeadline(UpgradeRehearsal rehearsal, BatchResult re
     private IEnumerable<string> Obstacles()
     {
         var failures = result.Entries.SelectMany(FindingsOf)
-            .Where(finding => finding is { Property: UpgradeComparison.Property or EverydayWork.Property, Verdict: Verdict.Failed })
+            .Where(finding => finding.Property is UpgradeComparison.Property or EverydayWork.Property)
+            .Where(finding => finding.Verdict == Verdict.Failed)
             .DistinctBy(finding => (finding.Property, finding.ReasonCode))
             .Select(finding => finding.Statement);
         var unstarted =
@@ -120,10 +121,11 @@ internal sealed class UpgradeHeadline(UpgradeRehearsal rehearsal, BatchResult re
         return failures.Concat(unstarted.Take(1));
     }
 
-    /// <summary>The changed defaults, the untested requests, and the alerts that lost their metrics, of the run that goes the whole way.</summary>
+    /// <summary>The changed defaults, untested requests, and alerts without metrics of the run that goes the whole way.</summary>
     private IEnumerable<string> Notes() =>
         from finding in result.Entries.Where(entry => entry.Name == rehearsal.Items[0].Name).SelectMany(FindingsOf)
-        where finding is { Property: UpgradeComparison.Property or EverydayWork.Property or AlertReactions.Property, Note: not null }
+        where finding.Property is UpgradeComparison.Property or EverydayWork.Property or AlertReactions.Property
+        where finding.Note is not null
         select $"{finding.Note}.";
 
     private IEnumerable<string> Workarounds() =>

@@ -34,7 +34,7 @@ internal sealed class SurveyExtension(Scenario scenario, RehearsalSetup rehearsa
         var taken = scenario.Steps.Take(index + 1).ToList();
         if (ClusterSurveyed.DueAfter(taken).Contains(index))
         {
-            await (HasKafka ? WaitForReplicasAsync(scenario, _stage!, index, cancellationToken) : Task.CompletedTask);
+            await WaitForReplicasAsync(scenario, _stage!, index, cancellationToken);
             await _survey!.RepeatAsync(taken, cancellationToken);
         }
     }
@@ -86,7 +86,7 @@ internal sealed class SurveyExtension(Scenario scenario, RehearsalSetup rehearsa
     {
         var timeout = scenario.Steps.ElementAtOrDefault(index + 1)?.When?.Within
             ?? Deadlines.Recovery(scenario, stage.Observers.Cluster, stage.Observers.Recorder.Snapshot());
-        return Wait.UntilAsync(
+        return scenario.Topology.Kafka is null ? Task.CompletedTask : Wait.UntilAsync(
             $"all replicas to be in sync after step {index + 1}",
             timeout,
             cancelled => stage.Nemesis.Timing.PollAsync(new Condition.FullInSync(), cancelled),

@@ -155,7 +155,8 @@ internal sealed class RunbookOperator(MemberWork work, MemberStep step, RunbookP
             await StartAsync([node], restart.Waits);
             var replaced = restart.Release is null ? "" : $"{software} replaced by {node.Software}, ";
             Restarted(node.Name, began, $"stopped, {replaced}serves again");
-            await EachAsync(place < nodes.Count - 1 ? Extensions : [], hooks => hooks.BetweenNodesAsync(step.Index, node, step.Token));
+            var due = place < nodes.Count - 1 ? Extensions : [];
+            await EachAsync(due, hooks => hooks.BetweenNodesAsync(step.Index, node, step.Token));
         }
 
         await FollowAsync(restart.Election is { } election ? [election] : []);

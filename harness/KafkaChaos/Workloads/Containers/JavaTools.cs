@@ -32,7 +32,8 @@ internal static class JavaTools
         rootLogger.appenderRef.errors.ref=errors
         """;
 
-    public static IReadOnlyList<string> LogFlags => [$"-Dlog4j.configuration=file:{Log4J}", $"-Dlog4j2.configurationFile=file:{Log4J2}"];
+    public static IReadOnlyList<string> LogFlags =>
+        [$"-Dlog4j.configuration=file:{Log4J}", $"-Dlog4j2.configurationFile=file:{Log4J2}"];
 
     public static Dictionary<string, string> LogFiles => new() { [Log4J] = Log4JText, [Log4J2] = Log4J2Text };
 
@@ -43,7 +44,8 @@ internal static class JavaTools
         .. task.WritesTransactions ? OfTransactions(task) : OfKafkasTool(task, task.Program.JavaRelease!),
     ];
 
-    public static Dictionary<string, string> Files(ClientTask task) => new(LogFiles) { [ClientLaunches.PropertiesFile] = Properties(task) };
+    public static Dictionary<string, string> Files(ClientTask task) =>
+        new(LogFiles) { [ClientLaunches.PropertiesFile] = Properties(task) };
 
     /// <summary>The client's settings and its login, by Java's names.</summary>
     public static string Properties(ClientTask task)

@@ -61,10 +61,12 @@ internal static class EverydayWork
         var oracle = first.Answers.Where(answer => answer.Outcome == WorkOutcome.Answered).ToLookup(KeyOf);
         var differences = later.SelectMany(round => DifferencesIn(round, oracle))
             .ToLookup(difference => IntendedChange.Of(first, difference));
-        var unanswered = first.Answers.Where(answer => answer.Outcome is not (WorkOutcome.Answered or WorkOutcome.Refused or WorkOutcome.Skipped))
+        var unanswered = first.Answers
+            .Where(answer => answer.Outcome is not (WorkOutcome.Answered or WorkOutcome.Refused or WorkOutcome.Skipped))
             .Select(answer => new WorkDifference(first, Before: null, answer));
         var stages = trial.Scenario.TestsRelease ? [] : ClusterSurveyed.DueAfter(trial.Scenario.Steps);
-        var lacksRound = stages.Any(step => !later.Exists(round => round.Step == step && round.Occasion == WorkOccasion.AfterStage));
+        var afterStages = later.Where(round => round.Occasion == WorkOccasion.AfterStage).Select(round => round.Step);
+        var lacksRound = stages.Any(step => !afterStages.Contains(step));
         return
         [
             new(lacksRound ? Verdict.Inconclusive : Verdict.Passed, rounds)
@@ -85,7 +87,9 @@ internal static class EverydayWork
     private static bool Covers(WorkAnswer skipped, WorkAnswer request) =>
         skipped.Outcome == WorkOutcome.Skipped
         && skipped.Client == request.Client
-        && (skipped.Part is null || skipped.Request == request.Part || request.Request.EndsWith(skipped.Request, StringComparison.Ordinal));
+        && (skipped.Part is null
+            || skipped.Request == request.Part
+            || request.Request.EndsWith(skipped.Request, StringComparison.Ordinal));
 
     private static IEnumerable<WorkDifference> DifferencesIn(WorkDone round, ILookup<(string, string), WorkAnswer> oracle)
     {
@@ -118,9 +122,10 @@ internal static class EverydayWork
     // What only a round with a lost zone left out was tested in the others.
     private static IEnumerable<WorkAnswer> Untested(WorkDone first, List<WorkDone> later)
     {
-        var whole = later.FindAll(round => round.Occasion != WorkOccasion.ZoneLost);
-        var skipped = whole.SelectMany(round => round.Answers).Where(answer => answer.Outcome == WorkOutcome.Skipped)
-            .Where(answer => whole.TrueForAll(round => round.Answers.Any(other => KeyOf(other) == KeyOf(answer) && other.Outcome == answer.Outcome)));
+        var skipped = later.Where(round => round.Occasion != WorkOccasion.ZoneLost)
+            .Select(round => round.Answers.Where(answer => answer.Outcome == WorkOutcome.Skipped))
+            .DefaultIfEmpty([])
+            .Aggregate((soFar, next) => soFar.IntersectBy(next.Select(KeyOf), KeyOf));
         return first.Answers.Where(answer => answer.Outcome == WorkOutcome.Refused).Concat(skipped).DistinctBy(KeyOf);
     }
 }

@@ -49,7 +49,7 @@ internal static class EverydayWorkWords
         var rest = others.Count > 0 && fact.Verdict == Verdict.Failed ? $"Other answers differ, too: {Names.Some(others)}." : null;
         var statement = FactText.Sentences($"{When(first.Round, trial)}, {Told(first)}.", NodesOf(first, fact.Rounds[0]), rest);
         var evidence = differences.Take(Finding.MostEvidence)
-            .Select(difference => new Evidence(difference.Round.At, difference.Asked.Client, Told(difference)) { On = [difference.Round] });
+            .Select(shown => new Evidence(shown.Round.At, shown.Asked.Client, Told(shown)) { On = [shown.Round] });
         return fact.Say(statement, evidence: [.. evidence]).For(ReasonOf(first, trial)) with
         {
             Brief = ShortText.Brief($"{When(first.Round, trial)}, {first.Asked.Request} did not get the right answer."),
@@ -58,9 +58,9 @@ internal static class EverydayWorkWords
 
     private static Reason ReasonOf(WorkDifference difference, Trial trial) => difference switch
     {
-        { Round.Occasion: WorkOccasion.First } => new("Without that answer, there is nothing to compare the later ones with.", Logs),
+        { Round.Occasion: WorkOccasion.First } => new("Without that answer, later ones can't be compared.", Logs),
         { After: null or { Outcome: WorkOutcome.Broken } } => new("The round was not done to its end.", Logs),
-        _ when trial.Scenario.TestsRelease => new("The cluster had recovered from its faults, but no longer did what it did before.", Logs),
+        _ when trial.Scenario.TestsRelease => new("The cluster had recovered, but no longer did what it did before.", Logs),
         _ => new(
             "The same client sent the same request before the upgrade, so your applications and tools may notice this, too.",
             $"Don't upgrade until the release's notes or its tracker explain it. {Logs}"),
@@ -75,7 +75,8 @@ internal static class EverydayWorkWords
             { Outcome: WorkOutcome.TimedOut } late => $"got no answer in time ({late.Text})",
             var answer => $"got \"{answer.Text}\"",
         };
-        return difference is { Before: { } before, After: not null } ? $"{asked} {now}, and \"{before.Text}\" before" : $"{asked} {now}";
+        var earlier = difference is { Before: { } before, After: not null } ? $", and \"{before.Text}\" before" : "";
+        return $"{asked} {now}{earlier}";
     }
 
     private static string NodesOf(WorkDifference difference, WorkDone first)
@@ -91,9 +92,9 @@ internal static class EverydayWorkWords
             difference.Asked.Via is { } node ? $"The request went to {node}." : null);
     }
 
-    private static string When(WorkDone round, Trial trial) => round.Step is not { } index
-        ? "Before the first step"
-        : $"{(round.Occasion == WorkOccasion.Mixed ? "In" : "After")} step {index + 1} ({FindingText.Fault(trial.Scenario.Steps[index].Fault)})";
+    private static string When(WorkDone round, Trial trial) => round.Step is { } index
+        ? $"{(round.Occasion == WorkOccasion.Mixed ? "In" : "After")} {UpgradeComparisonWords.StepOf(index, trial)}"
+        : "Before the first step";
 
     private static string Told(WorkOccasion occasion) => occasion switch
     {

@@ -146,7 +146,7 @@ internal static class UpgradeComparisonWords
 
     private static string Value(string value) => value.Length == 0 ? "empty" : value;
 
-    private static string StepOf(int index, Trial trial) =>
+    internal static string StepOf(int index, Trial trial) =>
         $"step {index + 1} ({FindingText.Fault(trial.Scenario.Steps[index].Fault)})";
 
     private static string NameOf(SurveySubject subject) => subject switch

@@ -8,8 +8,8 @@ namespace KafkaChaos.Extensions.Survey;
 internal sealed class BrokerAbilities(ICluster cluster)
 {
     // A broker without a codec's jar answers with an unknown error, or not at all.
-    private static readonly (string Codec, string? Jar)[] Codecs =
-        [(RecordWork.Uncompressed, null), ("gzip", null), ("snappy", "snappy-java"), ("lz4", "lz4-java"), ("zstd", "zstd-jni")];
+    private static readonly (string Codec, string Jar)[] Codecs =
+        [(RecordWork.Uncompressed, ""), ("gzip", ""), ("snappy", "snappy-java"), ("lz4", "lz4-java"), ("zstd", "zstd-jni")];
 
     private readonly EffectiveSettings _settings = new(cluster);
     private readonly Dictionary<string, string> _jars = [];
@@ -33,7 +33,7 @@ internal sealed class BrokerAbilities(ICluster cluster)
         List<string> usable = [];
         foreach (var (codec, jar) in Codecs)
         {
-            var lacking = _jars.Keys.FirstOrDefault(software => jar is not null && !_jars[software].Contains(jar, StringComparison.Ordinal));
+            var lacking = _jars.FirstOrDefault(image => !image.Value.Contains(jar, StringComparison.Ordinal)).Key;
             usable.AddRange(lacking is null ? [codec] : []);
             foreach (var client in lacking is null ? [] : clients)
             {
@@ -49,7 +49,8 @@ internal sealed class BrokerAbilities(ICluster cluster)
     {
         var path = broker.ClassPath[^1];
         using var output = new MemoryStream();
-        await broker.ExecuteAsync(path.StartsWith('@') ? ["cat", path[1..]] : ["ls", path.TrimEnd('*')], output, cancellationToken);
+        string[] listing = path.StartsWith('@') ? ["cat", path[1..]] : ["ls", path.TrimEnd('*')];
+        await broker.ExecuteAsync(listing, output, cancellationToken);
         return Encoding.UTF8.GetString(output.ToArray());
     }
 

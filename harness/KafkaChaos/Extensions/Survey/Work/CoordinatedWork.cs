@@ -8,6 +8,7 @@ internal sealed class CoordinatedWork(KafkaRound round, WorkPart part)
     /// <summary>How often a group commits each partition in a round.</summary>
     public const int CommitsOfGroup = 2;
 
+    private const string Aborted = "aborted";
     private const string Last = "last";
 
     /// <summary>Commits and aborts transactions across all leaders.</summary>
@@ -17,24 +18,26 @@ internal sealed class CoordinatedWork(KafkaRound round, WorkPart part)
         using var producer = round.Producer(config);
         using var member = round.Consumer(group);
         var isWritten = part.Order("the start of a transactional producer", () => producer.InitTransactions(round.Timeout))
-            && part.Order("the commit of a transaction with offsets", () => Write("committed", round.Number, producer.CommitTransaction))
-            && part.Order("the abort of a transaction with offsets", () => Write("aborted", round.Number + 1, producer.AbortTransaction))
-            && part.Order("the commit of a transaction after an abort", () => Write(Last, offset: null, producer.CommitTransaction));
+            && part.Order("the commit of a transaction with offsets", () => Write("committed", round.Number))
+            && part.Order("the abort of a transaction with offsets", () => Write(Aborted, round.Number + 1))
+            && part.Order("the commit of a transaction after an abort", () => Write(Last, offset: null));
         if (isWritten)
         {
             part.Ask("a committed read", () => RecordWork.ContentOf(ReadCommitted(id), id, record => record.Value));
             part.Ask("the offset from a transaction", () => round.DescribeOffsets(group, round.Number, partitions: 1));
         }
 
-        void Write(string value, int? offset, Action<TimeSpan> end)
+        void Write(string value, int? offset)
         {
             producer.BeginTransaction();
             round.Write(producer, [new() { Key = id, Value = value }], part.Token);
             if (offset is { } read)
             {
-                producer.SendOffsetsToTransaction([new(KafkaRound.LastingTopic, 0, read)], member.ConsumerGroupMetadata, round.Timeout);
+                TopicPartitionOffset input = new(KafkaRound.LastingTopic, 0, read);
+                producer.SendOffsetsToTransaction([input], member.ConsumerGroupMetadata, round.Timeout);
             }
 
+            Action<TimeSpan> end = value == Aborted ? producer.AbortTransaction : producer.CommitTransaction;
             end(round.Timeout);
         }
     }
@@ -44,11 +47,12 @@ internal sealed class CoordinatedWork(KafkaRound round, WorkPart part)
     {
         using var first = round.Consumer(group);
         using var second = round.Consumer(group);
+        List<IConsumer<string, string?>> both = [first, second];
         var isShared = part.Ask("the partitions of a group's first member", () => Join(first, "[2]", first))
             && part.Order("the commit of a group's member", () => Commit(first, 0))
             && part.Ask("the partitions after a rebalance", () => Join(second, "[1, 1]", first, second))
-            && part.Order("the commits after a rebalance", () => Array.ForEach([first, second], member => Commit(member, round.Number)));
-        if (isShared && part.Order("the leaving of a group", () => Array.ForEach([first, second], member => member.Close())))
+            && part.Order("the commits after a rebalance", () => both.ForEach(member => Commit(member, round.Number)));
+        if (isShared && part.Order("the leaving of a group", () => both.ForEach(member => member.Close())))
         {
             part.Ask("the offsets of a group", () => round.DescribeOffsets(group, round.Number, KafkaRound.LastingPartitions));
         }

@@ -41,14 +41,10 @@ internal sealed class EverydayRounds : IAsyncDisposable
         var running = await FindRunningAsync(cancellationToken);
         var all = new WorkPart([], "", RequestTimeout, cancellationToken);
         _number++;
-        if (_zooKeeper is not null && !hasZooKeeper)
-        {
-            (all with { Client = _zooKeeper.Client }).Skip("all requests", "the migration has begun");
-        }
-
+        var servers = running.FindAll(node => hasZooKeeper && node.Node.Kind == NodeKind.ZooKeeper);
         await Task.WhenAll(
             _kafka?.WorkAsync(all, _number, running.FindAll(node => node.Node.IsBroker)) ?? Task.CompletedTask,
-            (hasZooKeeper ? _zooKeeper : null)?.WorkAsync(all, _number, running.FindAll(node => node.Node.Kind == NodeKind.ZooKeeper)) ?? Task.CompletedTask);
+            _zooKeeper?.WorkAsync(all, _number, servers) ?? Task.CompletedTask);
 
         var answers = all.Answers.Select(answer => answer with { Text = ExitError.Excerpt(answer.Text, _cluster.Topology) })
             .DistinctBy(answer => answer with { Via = null })
@@ -69,6 +65,6 @@ internal sealed class EverydayRounds : IAsyncDisposable
     {
         var nodes = _cluster.Nodes.Where(node => !_cluster.LacksVote(node) || node.Node.IsBroker).ToList();
         var states = await Task.WhenAll(nodes.Select(node => node.StateAsync(cancellationToken)));
-        return [.. nodes.Zip(states).Where(node => node.Second.Running).OrderBy(node => node.Second.Started).Select(node => node.First)];
+        return [.. from node in nodes.Zip(states) where node.Second.Running orderby node.Second.Started select node.First];
     }
 }

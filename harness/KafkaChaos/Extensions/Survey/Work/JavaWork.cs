@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using KafkaChaos.Clusters;
 using KafkaChaos.Histories;
 using KafkaChaos.Model;
@@ -6,7 +7,7 @@ using KafkaChaos.Workloads;
 namespace KafkaChaos.Extensions.Survey;
 
 /// <summary>Has a Java program do its part of each round, with the client of the release that the run began with.</summary>
-/// <remarks>The process lasts for the run, because its start takes longer than a round. <c>Round.java</c> is its other end.</remarks>
+/// <remarks>The process lasts for the run, because its start is slow. <c>Round.java</c> is its other end.</remarks>
 internal sealed class JavaWork(IClientContainers containers, ClientLaunch launch, ClientLog log) : IAsyncDisposable
 {
     // The longest part has about this many requests that could each be slow.
@@ -14,19 +15,24 @@ internal sealed class JavaWork(IClientContainers containers, ClientLaunch launch
 
     private IClientContainer? _process;
 
-    /// <param name="main">The program's class.</param>
-    /// <param name="release">Whose image it runs in.</param>
-    /// <param name="files">What it reads, by full path. The first is its argument.</param>
-    /// <param name="flags">For Java.</param>
-    public static ClientLaunch LaunchOf(string main, Release release, Dictionary<string, string> files, params IEnumerable<string> flags) =>
-        new(Scenario.Worker, new(ClientLibrary.Java), [.. JavaTools.LogFlags, .. flags, main, files.Keys.First()], new Dictionary<string, string>(), files.Concat(JavaTools.LogFiles).ToDictionary())
+    /// <param name="release">In whose image it runs.</param>
+    /// <param name="command">What follows the class path.</param>
+    /// <param name="file">The full path of what it reads.</param>
+    /// <param name="content">Of that file.</param>
+    public static ClientLaunch LaunchOf(Release release, IEnumerable<string> command, string file, string content)
+    {
+        var files = new Dictionary<string, string>(JavaTools.LogFiles) { [file] = content };
+        var environment = ImmutableDictionary<string, string>.Empty;
+        return new(Scenario.Worker, new(ClientLibrary.Java), [.. JavaTools.LogFlags, .. command], environment, files)
         {
             RunsIn = release,
             OwnClasses = ClientLaunches.OwnClasses,
             ReadsInput = true,
         };
+    }
 
-    public async Task StartAsync(CancellationToken cancellationToken) => _process ??= await containers.StartAsync(launch, cancellationToken);
+    public async Task StartAsync(CancellationToken cancellationToken) =>
+        _process ??= await containers.StartAsync(launch, cancellationToken);
 
     /// <param name="all">Gets the answers.</param>
     /// <param name="number">Of the round.</param>
@@ -34,14 +40,14 @@ internal sealed class JavaWork(IClientContainers containers, ClientLaunch launch
     public async Task WorkAsync(WorkPart all, int number, Dictionary<string, IEnumerable<string>> order)
     {
         const string Request = "the whole round";
+        var common = FormattableString.Invariant($"number={number}\ttimeout={(int)all.Timeout.TotalMilliseconds}");
         var fields = order.Select(item => $"\t{item.Key}={string.Join(',', item.Value)}");
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(all.Token);
         limit.CancelAfter(TimeoutsOfRound * all.Timeout);
         try
         {
             await StartAsync(all.Token);
-            var line = FormattableString.Invariant($"number={number}\ttimeout={(int)all.Timeout.TotalMilliseconds}{string.Concat(fields)}");
-            await _process!.WriteLineAsync(line, limit.Token);
+            await _process!.WriteLineAsync(common + string.Concat(fields), limit.Token);
             if (await ReadAnswersAsync(all, limit.Token))
             {
                 return;

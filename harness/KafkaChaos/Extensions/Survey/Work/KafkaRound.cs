@@ -11,7 +11,8 @@ namespace KafkaChaos.Extensions.Survey;
 /// <param name="Brokers">Those that get partitions. The one that was started last comes last.</param>
 /// <param name="Admin">The round's own.</param>
 /// <param name="Timeout">For each request.</param>
-internal sealed record KafkaRound(int Number, ClusterAccess Access, IReadOnlyList<INode> Brokers, IAdminClient Admin, TimeSpan Timeout)
+internal sealed record KafkaRound(
+    int Number, ClusterAccess Access, IReadOnlyList<INode> Brokers, IAdminClient Admin, TimeSpan Timeout)
 {
     /// <summary>It lasts for the run, because Kafka deletes a group's offsets with their topic.</summary>
     public const string LastingTopic = "kafkachaos-work";
@@ -63,9 +64,11 @@ internal sealed record KafkaRound(int Number, ClusterAccess Access, IReadOnlyLis
 
     /// <summary>Writes the records of each partition as one batch, and waits for the acknowledgements.</summary>
     /// <exception cref="KafkaException">A record was refused.</exception>
-    public void Write(IProducer<string, string?> producer, IReadOnlyList<Message<string, string?>> records, CancellationToken token)
+    public void Write(
+        IProducer<string, string?> producer, IReadOnlyList<Message<string, string?>> records, CancellationToken token)
     {
-        var sent = Partitions.SelectMany(partition => records.Select(record => producer.ProduceAsync(partition, record, token))).ToList();
+        List<Task> sent =
+            [.. from partition in Partitions from record in records select producer.ProduceAsync(partition, record, token)];
         producer.Flush(token);
         Task.WhenAll(sent).GetAwaiter().GetResult();
     }
@@ -124,7 +127,7 @@ internal sealed record KafkaRound(int Number, ClusterAccess Access, IReadOnlyLis
             part.Until("known", () => Knows(broker, topic.Name) ? "known" : $"unknown to {broker.Name}");
         }
 
-        part.Until("led", () => Describe(topic.Name) is [_, ..] all && all.TrueForAll(partition => partition.Leader >= 0) ? "led" : "no leader");
+        part.Until("led", () => WorkPart.OfAll(Describe(topic.Name).Select(partition => partition.Leader >= 0 ? "led" : "no leader")));
     }
 
     private bool Knows(INode broker, string topic)

@@ -1,8 +1,5 @@
-using System.Text;
 using Confluent.Kafka;
 using Confluent.Kafka.Admin;
-using KafkaChaos.Clusters;
-using KafkaChaos.Histories;
 using KafkaChaos.Model;
 
 namespace KafkaChaos.Extensions.Survey;
@@ -42,7 +39,7 @@ internal sealed class LastingGroups
         }
     }
 
-    public void Check(KafkaRound round, WorkPart part, Coordinators coordinators)
+    public void Check(KafkaRound round, WorkPart part, CoordinatorMap coordinators)
     {
         const string Request = "the offsets of a group from before";
         var served = _groups.Where(group => coordinators.Serves(group.Key)).ToList();
@@ -51,22 +48,28 @@ internal sealed class LastingGroups
             part.Skip(Request, "no such group has a coordinator");
         }
 
-        served.ForEach(group => part.Ask(Request, () => round.DescribeOffsets(group.Key, group.Value.Round, KafkaRound.LastingPartitions)));
-        _wasCompacted = _wasCompacted || served.Take(1).Any(group => IsCompacted(round, group.Key, group.Value.Rounds, coordinators));
-        part.Add(Compaction, _wasCompacted ? WorkOutcome.Answered : WorkOutcome.Skipped, _wasCompacted ? "seen" : "no round saw one");
+        foreach (var (group, (committed, _)) in served)
+        {
+            part.Ask(Request, () => round.DescribeOffsets(group, committed, KafkaRound.LastingPartitions));
+        }
+
+        if (!_wasCompacted && served is [var (oldest, (_, rounds)), ..])
+        {
+            // A read that fails only means that nothing was seen.
+            (part with { Answers = [] }).Order(Compaction, () => _wasCompacted = IsCompacted(round, oldest, rounds, coordinators));
+        }
+
+        part.Observe(Compaction, _wasCompacted);
     }
 
-    private static bool IsCompacted(KafkaRound round, string group, int rounds, Coordinators coordinators)
+    private static bool IsCompacted(KafkaRound round, string group, int rounds, CoordinatorMap coordinators)
     {
-        var config = new ConsumerConfig { GroupId = group, EnableAutoCommit = false, EnablePartitionEof = true, FetchWaitMaxMs = 10 };
-        using var reader = new ConsumerBuilder<byte[], Ignore>(config.To(round.Access))
-            .SetLogHandler((_, _) => { })
-            .Build();
+        using var reader = round.Consumer($"{KafkaRound.LastingTopic}-reader");
         var partition = InternalTopics.PartitionOf(group, coordinators.Partitions);
         reader.Assign(new TopicPartitionOffset(InternalTopics.Offsets, partition, Offset.Beginning));
 
         // The key of a commit has the group, and then the topic with its length before it.
-        var key = Encoding.ASCII.GetBytes($"{group}\0{(char)KafkaRound.LastingTopic.Length}{KafkaRound.LastingTopic}");
+        var key = $"{group}\0{(char)KafkaRound.LastingTopic.Length}{KafkaRound.LastingTopic}";
         var commits = 0;
         while (reader.Consume(round.Timeout) is { } read)
         {
@@ -75,7 +78,7 @@ internal sealed class LastingGroups
                 return commits > 0 && commits < rounds * CoordinatedWork.CommitsOfGroup * KafkaRound.LastingPartitions;
             }
 
-            commits += read.Message.Key.AsSpan().IndexOf(key) >= 0 ? 1 : 0;
+            commits += read.Message.Key.Contains(key, StringComparison.Ordinal) ? 1 : 0;
         }
 
         return false;

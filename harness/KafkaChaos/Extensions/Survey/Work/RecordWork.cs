@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using System.Text;
 using Confluent.Kafka;
 using Confluent.Kafka.Admin;
@@ -19,7 +18,8 @@ internal sealed class RecordWork(KafkaRound round, WorkPart part)
     {
         var now = DateTimeOffset.UtcNow.ToUnixTimeMilliseconds();
         int[] delays = [100, 400, 200];
-        var batch = delays.Select(later => new Message<string, string?> { Key = "time", Timestamp = new(now + later, TimestampType.CreateTime) });
+        var batch = delays.Select(later => new Timestamp(now + later, TimestampType.CreateTime))
+            .Select(time => new Message<string, string?> { Key = "time", Timestamp = time });
         if (!part.Order("a write of records with timestamps", () => Write(Uncompressed, [.. batch])))
         {
             return;
@@ -38,30 +38,31 @@ internal sealed class RecordWork(KafkaRound round, WorkPart part)
 
     public void WriteAndRead()
     {
-        var written = round.Codecs
-            .Where(codec => part.Order($"a write of {codec} records", () => Write(codec, BatchOf(codec, new string('a', 200), "", null))))
-            .ToList();
-        written.AddRange(part.Order("a write of large records", () => Write(Uncompressed, BatchOf(LargeKey, Large))) ? [LargeKey] : []);
+        var written = round.Codecs.Append(LargeKey).Where(kind => part.Order($"a write of {kind} records", () => Write(kind))).ToList();
 
         List<List<Message<string, string?>>> partitions = [];
-        if (part.Order("a read to the end", () => partitions = round.Read(IsolationLevel.ReadUncommitted, read => read.IsPartitionEOF, part.Token)))
+        if (part.Order("a read to the end", ReadAll))
         {
             written.ForEach(kind => part.Ask($"a read of {kind} records", () => ContentOf(partitions, kind, Describe)));
         }
+
+        void ReadAll() => partitions = round.Read(IsolationLevel.ReadUncommitted, read => read.IsPartitionEOF, part.Token);
     }
 
     /// <summary>What the partitions have under a key.</summary>
     public static string ContentOf(
         List<List<Message<string, string?>>> partitions, string key, Func<Message<string, string?>, string?> describe) =>
-        WorkPart.OfAll(partitions.Select(records => $"[{string.Join(", ", records.Where(record => record.Key == key).Select(describe))}]"));
+        WorkPart.OfAll(
+            from records in partitions
+            let values = records.Where(record => record.Key == key).Select(describe)
+            select $"[{string.Join(", ", values)}]");
 
     private static string Describe(Message<string, string?> record)
     {
         var value = record.Value switch
         {
             null => "a tombstone",
-            "" => "''",
-            var text => $"{text.Length} bytes with the hash {Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)), 0, 4)}",
+            var text => $"{text.Length} bytes{(Large.StartsWith(text, StringComparison.Ordinal) ? "" : " that nobody wrote")}",
         };
         var headers = record.Headers.Select(header =>
             $" {header.Key}={(header.GetValueBytes() is { } bytes ? Encoding.UTF8.GetString(bytes) : "null")}");
@@ -75,6 +76,10 @@ internal sealed class RecordWork(KafkaRound round, WorkPart part)
         return batch;
     }
 
+    // A client sends a batch uncompressed if it would not shrink.
+    private void Write(string kind) => Write(
+        kind == LargeKey ? Uncompressed : kind, kind == LargeKey ? BatchOf(kind, Large) : BatchOf(kind, Large[..200], "", null));
+
     private void Write(string codec, IReadOnlyList<Message<string, string?>> batch)
     {
         var type = codec == Uncompressed ? CompressionType.None : Enum.Parse<CompressionType>(codec, ignoreCase: true);
@@ -84,8 +89,9 @@ internal sealed class RecordWork(KafkaRound round, WorkPart part)
 
     private string Find(OffsetSpec wanted)
     {
-        var asked = round.Partitions.Select(partition => new TopicPartitionOffsetSpec { TopicPartition = partition, OffsetSpec = wanted });
+        var asked = round.Partitions
+            .Select(partition => new TopicPartitionOffsetSpec { TopicPartition = partition, OffsetSpec = wanted });
         var found = round.Admin.ListOffsetsAsync(asked, new() { RequestTimeout = round.Timeout }).GetAwaiter().GetResult();
-        return WorkPart.OfAll(found.ResultInfos.Select(result => result.TopicPartitionOffsetError.Offset.Value));
+        return WorkPart.OfAll(found.ResultInfos.Select(result => $"{result.TopicPartitionOffsetError.Offset}"));
     }
 }

@@ -9,6 +9,8 @@ namespace KafkaChaos.Extensions.Survey;
 /// <summary>Decides when a round of everyday work is due: in the stages of an upgrade, and between a release's faults.</summary>
 internal sealed class WorkExtension(Scenario scenario) : IRunExtension
 {
+    private const string Name = "everyday work";
+
     // A cluster that doesn't recover is for the checks to judge, so the run must go on without its round.
     private static readonly TimeSpan HealthTimeout = TimeSpan.FromSeconds(30);
 
@@ -45,17 +47,19 @@ internal sealed class WorkExtension(Scenario scenario) : IRunExtension
     public IEnumerable<InsertedStep> StepsBefore(int index)
     {
         // Any other step is timed by the one before it.
-        var canWait = scenario.Steps.ElementAtOrDefault(index) is not { } next
-            || (next.When?.Condition is Condition.WritesSucceed or Condition.FullInSync && Observers.Recorder.Now - _lastRound > LeastBetweenRounds);
-        return scenario.TestsRelease && index > 0 && canWait && _stage!.Nemesis.States.In(~NodeState.Well).Count == 0
-            ? [new("everyday work", When: null, TimeSpan.Zero, cancellationToken => WorkBetweenFaultsAsync(index - 1, cancellationToken))]
+        var next = scenario.Steps.ElementAtOrDefault(index);
+        var canWait = next?.When?.Condition is Condition.WritesSucceed or Condition.FullInSync;
+        var isDue = next is null || (canWait && Observers.Recorder.Now - _lastRound > LeastBetweenRounds);
+        return scenario.TestsRelease && index > 0 && isDue && _stage!.Nemesis.States.In(~NodeState.Well).Count == 0
+            ? [new(Name, When: null, TimeSpan.Zero, cancellationToken => WorkBetweenFaultsAsync(index - 1, cancellationToken))]
             : [];
     }
 
     public async Task AroundStepAsync(int index, Step step, Func<TimeSpan, Task> takeAsync, CancellationToken cancellationToken)
     {
         var began = Observers.Recorder.Now;
-        if (!scenario.TestsRelease && step.Fault == Fault.Start && scenario.Steps.ElementAtOrDefault(index - 1)?.Fault == Fault.Kill)
+        var endsLoss = step.Fault == Fault.Start && scenario.Steps.ElementAtOrDefault(index - 1)?.Fault == Fault.Kill;
+        if (!scenario.TestsRelease && endsLoss)
         {
             await WorkAsync(index - 1, WorkOccasion.ZoneLost, cancellationToken);
         }
@@ -78,7 +82,7 @@ internal sealed class WorkExtension(Scenario scenario) : IRunExtension
     {
         if (IsNewMix(index, restarted))
         {
-            await (scenario.Topology.Kafka is null ? Task.CompletedTask : SurveyExtension.WaitForReplicasAsync(scenario, _stage!, index, cancellationToken));
+            await SurveyExtension.WaitForReplicasAsync(scenario, _stage!, index, cancellationToken);
             await WorkAsync(index, WorkOccasion.Mixed, cancellationToken);
         }
     }
@@ -88,7 +92,7 @@ internal sealed class WorkExtension(Scenario scenario) : IRunExtension
 
     public ValueTask DisposeAsync() => Interlocked.Exchange(ref _rounds, null)?.DisposeAsync() ?? ValueTask.CompletedTask;
 
-    /// <summary>Notes a mix of restarted and other nodes. It is new in each stage, for each role, and with each release in the lead.</summary>
+    /// <summary>Notes a mix of restarted and other nodes. It is new with each stage, role, and release in the lead.</summary>
     private bool IsNewMix(int index, INode restarted)
     {
         var lead = string.Join(' ', Leaders.Select(node => node.Software));
@@ -101,7 +105,7 @@ internal sealed class WorkExtension(Scenario scenario) : IRunExtension
         {
             foreach (var condition in scenario.Topology.Kafka is null ? Healthy[..1] : Healthy)
             {
-                await _stage!.Nemesis.Timing.WaitAsync(new(condition, HealthTimeout), TimeSpan.Zero, "everyday work", cancellationToken);
+                await _stage!.Nemesis.Timing.WaitAsync(new(condition, HealthTimeout), TimeSpan.Zero, Name, cancellationToken);
             }
         }
         catch (WaitException)

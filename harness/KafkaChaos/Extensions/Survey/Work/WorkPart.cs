@@ -23,8 +23,7 @@ internal sealed record WorkPart(ConcurrentQueue<WorkAnswer> Answers, string Clie
     public string? Via { get; init; }
 
     /// <summary>Says what all partitions have in common. If they differ, it has each version.</summary>
-    public static string OfAll<T>(IEnumerable<T> ofEach) =>
-        string.Join(" or ", ofEach.Select(value => FormattableString.Invariant($"{value}")).Distinct().Order(StringComparer.Ordinal));
+    public static string OfAll(IEnumerable<string> ofEach) => string.Join(" or ", ofEach.Distinct().Order(StringComparer.Ordinal));
 
     public bool Ask(string request, Func<string> question)
     {
@@ -57,7 +56,12 @@ internal sealed record WorkPart(ConcurrentQueue<WorkAnswer> Answers, string Clie
         var began = Stopwatch.StartNew();
         for (var seen = question(); seen != expected; seen = question())
         {
-            Token.WaitHandle.WaitOne(began.Elapsed < Timeout ? PollInterval : throw new TimeoutException($"it stayed at {seen}"));
+            if (began.Elapsed > Timeout)
+            {
+                throw new TimeoutException($"it stayed at {seen}");
+            }
+
+            Token.WaitHandle.WaitOne(PollInterval);
             Token.ThrowIfCancellationRequested();
         }
 
@@ -65,6 +69,12 @@ internal sealed record WorkPart(ConcurrentQueue<WorkAnswer> Answers, string Clie
     }
 
     public void Skip(string request, string reason) => Add(request, WorkOutcome.Skipped, reason);
+
+    /// <summary>Notes something that servers do by themselves. If no round sees it, it is not tested.</summary>
+    public void Observe(string what, bool wasSeen) =>
+        Add(what, wasSeen ? WorkOutcome.Answered : WorkOutcome.Skipped, wasSeen ? "seen" : "no round saw one");
+
+    public void SkipAll(string reason) => (this with { Name = null }).Skip("all requests", reason);
 
     public void Add(string request, WorkOutcome outcome, string text) =>
         Answers.Enqueue(new(Client, Name, request, outcome, text) { Via = Via });

@@ -14,14 +14,18 @@ internal sealed class ZooKeeperWork(ICluster cluster, Func<ClientLaunch, JavaWor
     private readonly Release _first = cluster.Topology.Releases.First(release => release.Kind == NodeKind.ZooKeeper);
     private JavaWork? _java;
 
-    public string Client => $"ZooKeeper's Java client {_first.QualifiedVersion}";
-
     /// <param name="all">Gets the answers.</param>
     /// <param name="number">Of the round.</param>
-    /// <param name="running">The servers that run.</param>
+    /// <param name="running">The servers that run; none once a migration may have switched them off.</param>
     public async Task WorkAsync(WorkPart all, int number, IReadOnlyList<INode> running)
     {
-        var java = all with { Client = Client };
+        var java = all with { Client = $"ZooKeeper's Java client {_first.QualifiedVersion}" };
+        if (running.Count == 0)
+        {
+            java.SkipAll("the migration has begun");
+            return;
+        }
+
         _java ??= createJava(Launch());
 
         // A release scenario keeps its logs, which are the evidence of a bug.
@@ -32,7 +36,7 @@ internal sealed class ZooKeeperWork(ICluster cluster, Func<ClientLaunch, JavaWor
         {
             var snapshots = java with { Name = "snapshots" };
             var isNew = (await ListSnapshotsAsync(running, all.Token)).Except(before).Any();
-            snapshots.Add("a snapshot", isNew ? WorkOutcome.Answered : WorkOutcome.Skipped, isNew ? "written" : "no server wrote one");
+            snapshots.Observe("a snapshot", isNew);
             await Task.WhenAll(running.Select(server => PurgeAsync(snapshots with { Via = server.Name }, server)));
         }
     }
@@ -44,17 +48,19 @@ internal sealed class ZooKeeperWork(ICluster cluster, Func<ClientLaunch, JavaWor
     {
         string[] purge = ["org.apache.zookeeper.server.PurgeTxnLog", NodeConfiguration.Data, NodeConfiguration.Data, "-n", "3"];
         var result = await ApacheTools.JavaAsync(server, input: "", purge, part.Token);
-        part.Add("a purge", result.Succeeded ? WorkOutcome.Answered : WorkOutcome.Failed, result.Succeeded ? "accepted" : result.Gist);
+        var (outcome, text) = result.Succeeded ? (WorkOutcome.Answered, "accepted") : (WorkOutcome.Failed, result.Gist);
+        part.Add("a purge", outcome, text);
     }
 
-    private static async Task<IEnumerable<string>> ListSnapshotsAsync(IReadOnlyList<INode> servers, CancellationToken cancellationToken)
+    private static async Task<IEnumerable<string>> ListSnapshotsAsync(IReadOnlyList<INode> servers, CancellationToken token)
     {
         var listings = await Task.WhenAll(servers.Select(async server =>
         {
             using var output = new MemoryStream();
-            await server.ExecuteAsync(["ls", $"{NodeConfiguration.Data}/version-2"], output, cancellationToken);
-            var files = Encoding.UTF8.GetString(output.ToArray()).Split('\n');
-            return files.Where(file => file.StartsWith("snapshot.", StringComparison.Ordinal)).Select(file => $"{server.Name} {file}");
+            await server.ExecuteAsync(["ls", $"{NodeConfiguration.Data}/version-2"], output, token);
+            return from file in Encoding.UTF8.GetString(output.ToArray()).Split('\n')
+                   where file.StartsWith("snapshot.", StringComparison.Ordinal)
+                   select $"{server.Name} {file}";
         }));
         return listings.SelectMany(files => files);
     }
@@ -64,7 +70,7 @@ internal sealed class ZooKeeperWork(ICluster cluster, Func<ClientLaunch, JavaWor
     {
         var addresses = cluster.Ensemble.Select(server => server.Endpoint.Split(':')[0]);
         var hosts = string.Concat(addresses.Select(address => $"{address} {address}/<unresolved>\n"));
-        return JavaWork.LaunchOf(
-            "ZnodeWork", _first, new() { [HostsFile] = hosts }, $"-Djdk.net.hosts.file={HostsFile}", "-Dzookeeper.sasl.client=false");
+        string[] command = [$"-Djdk.net.hosts.file={HostsFile}", "-Dzookeeper.sasl.client=false", "ZnodeWork"];
+        return JavaWork.LaunchOf(_first, command, HostsFile, hosts);
     }
 }

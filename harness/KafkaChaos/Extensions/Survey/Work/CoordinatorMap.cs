@@ -9,16 +9,16 @@ namespace KafkaChaos.Extensions.Survey;
 /// <summary>Which broker coordinates which ids, by the partitions of one of Kafka's internal topics.</summary>
 /// <param name="Partitions">How many the topic has.</param>
 /// <param name="Leaders">Of those that can be written now.</param>
-internal sealed record Coordinators(int Partitions, IReadOnlyDictionary<int, INode> Leaders)
+internal sealed record CoordinatorMap(int Partitions, IReadOnlyDictionary<int, INode> Leaders)
 {
     // A controller on ZooKeeper may answer an election long after it is done.
     private static readonly TimeSpan ElectionRequest = TimeSpan.FromMilliseconds(500);
 
-    public static Coordinators None { get; } = new(0, new Dictionary<int, INode>());
+    public static CoordinatorMap None { get; } = new(0, new Dictionary<int, INode>());
 
     /// <summary>First gives a partition back to each of the round's brokers that has lost them all in its restart.</summary>
     /// <exception cref="TimeoutException">The topic doesn't exist, or a broker was not elected.</exception>
-    public static Coordinators Find(KafkaRound round, WorkPart part, string topic)
+    public static CoordinatorMap Find(KafkaRound round, WorkPart part, string topic)
     {
         part.Until("there", () => round.Describe(topic).Exists(partition => partition.Leader >= 0) ? "there" : $"no {topic}");
         var before = round.Describe(topic);
@@ -42,7 +42,8 @@ internal sealed record Coordinators(int Partitions, IReadOnlyDictionary<int, INo
                 : $"the old leaders of {topic}";
         });
         var settings = EffectiveSettings.DescribeAsync(round.Admin, round.Brokers[0].Node, topic).GetAwaiter().GetResult();
-        var minimum = int.Parse(settings.Single(setting => setting.Name == "min.insync.replicas").Value, CultureInfo.InvariantCulture);
+        var stated = settings.Single(setting => setting.Name == "min.insync.replicas");
+        var minimum = int.Parse(stated.Value, CultureInfo.InvariantCulture);
         var leaders =
             from partition in now
             join broker in round.Brokers on partition.Leader equals broker.Node.Id
