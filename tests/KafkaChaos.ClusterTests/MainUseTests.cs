@@ -36,6 +36,7 @@ internal sealed class MainUseTests : ClusterTest
         Assert.That(errors.Single(), Does.Contain("with-a-zone-lost-in-each-stage did not run"));
         Assert.That(lastReleases.ToList(), Has.Count.EqualTo(3).And.All.Contains("4.3.1"));
         Assert.That(comparisons.Select(finding => finding.Verdict), Is.Not.Empty.And.All.EqualTo(Verdict.Passed));
+        AssertEverydayWork(run, judgement);
         Assert.That(judgement.Impact!.AcknowledgedRecords, Is.Positive);
         Assert.That(judgement.Impact.LostRecords, Is.Zero);
         Assert.That(await ReadPageAsync("upgrade.html"), Does.Contain("3.9.2").And.Contain("4.3.1"));
@@ -87,6 +88,23 @@ internal sealed class MainUseTests : ClusterTest
         Assert.That(lost, Is.Positive);
         var figure = lost.ToString("N0", CultureInfo.InvariantCulture);
         Assert.That(await ReadPageAsync("spread.html"), Does.Match($"data-title=\"Records lost\"[^>]*>{figure}<"));
+    }
+
+    // Rounds that agree prove nothing unless their answers are the right ones, and came from mixed releases.
+    private static void AssertEverydayWork(RecordedRun run, Judgement judgement)
+    {
+        var mixed = run.History.Of<WorkDone>().First(round => round.Occasion == WorkOccasion.Mixed);
+        var answers = mixed.Answers.ToLookup(answer => answer.Request, answer => answer.Text);
+        var finding = judgement.Findings.Single(finding => finding.Property == EverydayWork.Property);
+
+        Assert.That(mixed.Software.Values.Distinct(), Is.EquivalentTo((string[])["Kafka 3.9.2", "Kafka 4.3.1"]));
+        Assert.That(answers["a committed read"], Has.Exactly(2).Items.And.All.EqualTo("[committed, last]"));
+        Assert.That(answers["the offset of the highest timestamp"], Has.Exactly(2).Items.And.All.EqualTo("1"));
+        Assert.That(answers["a read of lz4 records"], Is.Not.Empty.And.All.EqualTo("[200 bytes, 0 bytes, a tombstone trace=id trace=null]"));
+        Assert.That(answers["the offsets of a group from before"].Single(), Is.EqualTo("as committed"));
+        Assert.That(answers["the default quota of users from before"].Single(), Is.EqualTo("present"));
+        Assert.That(answers["the remaining replica"].Single(), Is.EqualTo("new leads [new], 1 in sync"));
+        Assert.That(finding.Note, Does.StartWith("Not tested: ACLs (").And.Not.Contain(";"));
     }
 
     private string Results => Path.Combine(Runs, "runs");

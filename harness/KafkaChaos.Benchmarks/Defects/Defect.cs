@@ -20,7 +20,7 @@ internal sealed record Defect(string Name, string Scenario, params IReadOnlyList
     private const string Kafka = ReleaseVariant.OfReplicas;
     private const string KafkaOnKRaft = $"{Kafka}-kraft";
     private const string KRaft = ReleaseVariant.OfKRaft;
-    private const string Work = "everyday-work";
+    private const string Work = EverydayWork.Property;
     private const string Survey = UpgradeComparison.Property;
 
     private static readonly string[] WrongZnodes = [ZnodeAgreement.Property, Invariants.Property, ZnodeLoss.Property];

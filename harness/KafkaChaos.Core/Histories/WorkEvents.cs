@@ -1,3 +1,5 @@
+using KafkaChaos.Model;
+
 namespace KafkaChaos.Histories;
 
 /// <summary>When a round of everyday work is done.</summary>
@@ -49,4 +51,10 @@ internal sealed record WorkDone(
     TimeSpan Began,
     IReadOnlyDictionary<string, string> Software,
     IReadOnlyList<string> Leaders,
-    IReadOnlyList<WorkAnswer> Answers) : HistoryEvent;
+    IReadOnlyList<WorkAnswer> Answers) : HistoryEvent
+{
+    /// <summary>The indexes of the steps that end a stage of an upgrade, or a rollback.</summary>
+    public static IEnumerable<int> DueAfter(IReadOnlyList<Step> steps) => ClusterSurveyed.DueAfter(steps).Where(index =>
+        steps[index].Runbook is not { } stage
+        || steps.Skip(index + 1).FirstOrDefault(step => step.Runbook is not null)?.Runbook!.Title != stage.Title);
+}

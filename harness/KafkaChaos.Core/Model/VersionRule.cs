@@ -124,6 +124,9 @@ internal sealed record VersionRule(NodeKind Software, string What, string Source
     public static VersionRule FlexibleQuotaRequests { get; } = new(
         NodeKind.Kafka, "requests for quotas have a flexible version", "AlterClientQuotasRequest", new Version(2, 8, 0));
 
+    public static VersionRule ExactHighestTimestamp { get; } = new(
+        NodeKind.Kafka, "the highest timestamp has its record's offset, and not its batch's", "KAFKA-16310", new Version(3, 8, 0));
+
     public static VersionRule Oracle { get; } = new(
         NodeKind.ZooKeeper, "an oracle can decide for two voters", "ZOOKEEPER-3922, QuorumOracleMaj", new Version(3, 8, 0));
 

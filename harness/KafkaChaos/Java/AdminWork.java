@@ -9,6 +9,7 @@ import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.AdminClient;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
@@ -45,6 +46,7 @@ final class AdminWork {
     private static final double QUOTA = 1_000_000_000;
 
     private final KafkaWork work;
+    private final AdminClient admin;
 
     /** Something that can be set and removed. */
     private interface Item {
@@ -59,23 +61,22 @@ final class AdminWork {
         Item of(boolean isKept);
     }
 
-    AdminWork(KafkaWork work) {
+    AdminWork(KafkaWork work, AdminClient admin) {
         this.work = work;
+        this.admin = admin;
     }
 
     List<Thread> begin() {
-        List<String> brokers = work.round.list("brokers");
+        List<String> brokers = work.round.list("leaders");
         List<String> newest = brokers.subList(brokers.size() - 1, brokers.size());
         List<String> topics = work.round.list("topics");
         Item ofTopics = new Setting(ConfigResource.Type.TOPIC, topics, topics, "file.delete.delay.ms");
-        ConfigResource.Type broker = ConfigResource.Type.BROKER;
+        Item ofAll = new Setting(ConfigResource.Type.BROKER, Collections.singletonList(""), brokers, "max.connections.per.ip");
+        Item ofOne = new Setting(ConfigResource.Type.BROKER, newest, newest, "max.connections");
         return Arrays.asList(
             work.round.begin("settings of topics", "", part -> setAndRemove(part, "a setting of existing topics", ofTopics)),
-            work.round.begin("settings of brokers", "", part -> {
-                List<String> all = Collections.singletonList("");
-                setAndRemove(part, "a setting of all brokers", new Setting(broker, all, brokers, "log.cleaner.backoff.ms"));
-                setAndRemove(part, "a setting of one broker", new Setting(broker, newest, newest, "max.connections.per.ip"));
-            }),
+            work.round.begin("settings of brokers", "", part -> setAndRemove(part, "a setting of all brokers", ofAll)),
+            work.round.begin("settings of brokers", "", part -> setAndRemove(part, "a setting of one broker", ofOne)),
             begin("ACLs", "an ACL with odd names", Acl::new),
             begin("users", "a SCRAM user with an odd name", User::new),
             begin("quotas", "the quota of a user with an odd name", isKept -> new Quota(isKept, "user", ODD)),
@@ -135,7 +136,7 @@ final class AdminWork {
             Collection<AlterConfigOp> change = Collections.singleton(new AlterConfigOp(new ConfigEntry(name, VALUE), verb));
             Map<ConfigResource, Collection<AlterConfigOp>> changes = new HashMap<>();
             changed.forEach(owner -> changes.put(new ConfigResource(type, owner), change));
-            work.admin.incrementalAlterConfigs(changes).all().get();
+            admin.incrementalAlterConfigs(changes).all().get();
         }
 
         @Override
@@ -143,7 +144,7 @@ final class AdminWork {
             List<String> states = new ArrayList<>();
             List<ConfigResource> owners =
                 affected.stream().map(owner -> new ConfigResource(type, owner)).collect(Collectors.toList());
-            for (Config settings : work.admin.describeConfigs(owners).all().get().values()) {
+            for (Config settings : admin.describeConfigs(owners).all().get().values()) {
                 states.add(VALUE.equals(settings.get(name).value()) ? PRESENT : ABSENT);
             }
 
@@ -164,13 +165,13 @@ final class AdminWork {
         @Override
         public void change(boolean isWanted) throws Exception {
             (isWanted
-                ? work.admin.createAcls(Collections.singleton(binding)).all()
-                : work.admin.deleteAcls(Collections.singleton(binding.toFilter())).all()).get();
+                ? admin.createAcls(Collections.singleton(binding)).all()
+                : admin.deleteAcls(Collections.singleton(binding.toFilter())).all()).get();
         }
 
         @Override
         public String read() throws Exception {
-            return work.admin.describeAcls(binding.toFilter()).values().get().contains(binding) ? PRESENT : ABSENT;
+            return admin.describeAcls(binding.toFilter()).values().get().contains(binding) ? PRESENT : ABSENT;
         }
     }
 
@@ -187,14 +188,14 @@ final class AdminWork {
             UserScramCredentialAlteration change = isWanted
                 ? new UserScramCredentialUpsertion(name, credential, UUID.randomUUID().toString())
                 : new UserScramCredentialDeletion(name, credential.mechanism());
-            work.admin.alterUserScramCredentials(Collections.singletonList(change)).all().get();
+            admin.alterUserScramCredentials(Collections.singletonList(change)).all().get();
         }
 
         @Override
         public String read() throws Exception {
             try {
                 UserScramCredentialsDescription user =
-                    work.admin.describeUserScramCredentials(Collections.singletonList(name)).description(name).get();
+                    admin.describeUserScramCredentials(Collections.singletonList(name)).description(name).get();
                 return user.credentialInfos().contains(credential) ? PRESENT : user.credentialInfos().toString();
             } catch (ExecutionException error) {
                 if (error.getCause().getClass().getSimpleName().equals("ResourceNotFoundException")) {
@@ -224,13 +225,13 @@ final class AdminWork {
         @Override
         public void change(boolean isWanted) throws Exception {
             ClientQuotaAlteration.Op change = new ClientQuotaAlteration.Op(key, isWanted ? Double.valueOf(QUOTA) : null);
-            work.admin.alterClientQuotas(Collections.singleton(new ClientQuotaAlteration(entity, Collections.singleton(change))))
+            admin.alterClientQuotas(Collections.singleton(new ClientQuotaAlteration(entity, Collections.singleton(change))))
                 .all().get();
         }
 
         @Override
         public String read() throws Exception {
-            Map<String, Double> quotas = work.admin.describeClientQuotas(ClientQuotaFilter.all()).entities().get().get(entity);
+            Map<String, Double> quotas = admin.describeClientQuotas(ClientQuotaFilter.all()).entities().get().get(entity);
             Double value = quotas == null ? null : quotas.get(key);
             return value == null ? ABSENT : value == QUOTA ? PRESENT : value.toString();
         }

@@ -27,7 +27,10 @@ public final class KafkaWork {
     final Round round;
     final List<Integer> brokers;
 
-    /** It is new in each round, and each of the brokers leads one partition. */
+    /** The broker that was started first, and the last. */
+    final List<Integer> leaders;
+
+    /** It is new in each round, and each of the leaders has one partition. */
     final String topic;
     final List<TopicPartition> partitions = new ArrayList<>();
 
@@ -38,11 +41,11 @@ public final class KafkaWork {
     private KafkaWork(Round round, Properties login) {
         this.round = round;
         brokers = round.list("brokers").stream().map(Integer::valueOf).collect(Collectors.toList());
+        leaders = round.list("leaders").stream().map(Integer::valueOf).collect(Collectors.toList());
         topic = "kafkachaos-work-java-" + round.number();
-        brokers.forEach(broker -> partitions.add(new TopicPartition(topic, partitions.size())));
+        leaders.forEach(broker -> partitions.add(new TopicPartition(topic, partitions.size())));
         common.putAll(login);
         common.put("bootstrap.servers", round.text("bootstrap"));
-        common.put("retry.backoff.ms", "25");
         common.put("request.timeout.ms", round.text("timeout"));
         common.put("default.api.timeout.ms", round.text("timeout"));
     }
@@ -54,6 +57,10 @@ public final class KafkaWork {
         }
 
         Round.serve(round -> round.run("topics", "", new KafkaWork(round, login)::run));
+    }
+
+    AdminClient connect() {
+        return AdminClient.create(common);
     }
 
     KafkaProducer<String, String> producer(String... settings) {
@@ -101,21 +108,25 @@ public final class KafkaWork {
     }
 
     private void run(Round.Part part) throws Exception {
-        admin = AdminClient.create(common);
+        admin = connect();
+
+        // A client sends a broker one request at a time, so the many changes would hold up the topics.
+        AdminClient ofChanges = connect();
         try {
-            List<Thread> parts = new ArrayList<>(new AdminWork(this).begin());
+            List<Thread> parts = new ArrayList<>(new AdminWork(this, ofChanges).begin());
             parts.addAll(new GroupWork(this).begin());
             parts.add(round.begin("reassignments", "", new ReassignmentWork(this)::run));
             useNewTopic(part);
             Round.finish(parts);
         } finally {
             admin.close(Duration.ZERO);
+            ofChanges.close(Duration.ZERO);
         }
     }
 
     private void useNewTopic(Round.Part part) throws InterruptedException {
         List<List<Integer>> replicas = new ArrayList<>();
-        for (int leader = 0; leader < brokers.size(); leader++) {
+        for (int leader = 0; leader < leaders.size(); leader++) {
             replicas.add(new ArrayList<>(brokers));
             Collections.rotate(replicas.get(leader), -leader);
         }
@@ -136,10 +147,10 @@ public final class KafkaWork {
 
     // Kafka's own choice of replicas could include a broker that has just died.
     private void grow(Round.Part part) {
-        NewPartitions more = NewPartitions.increaseTo(brokers.size() + 1, Collections.singletonList(brokers));
+        NewPartitions more = NewPartitions.increaseTo(leaders.size() + 1, Collections.singletonList(brokers));
         if (part.order("more partitions", () -> admin.createPartitions(Collections.singletonMap(topic, more)).all().get())) {
             try (KafkaConsumer<String, String> reader = consumer()) {
-                part.await("the added partitions", 1, () -> describe(reader, topic).size() - brokers.size());
+                part.await("the added partitions", 1, () -> describe(reader, topic).size() - leaders.size());
             }
         }
     }

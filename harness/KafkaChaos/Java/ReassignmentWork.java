@@ -1,8 +1,11 @@
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Future;
 import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.AdminClient;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -21,8 +24,8 @@ final class ReassignmentWork {
     ReassignmentWork(KafkaWork work) {
         this.work = work;
         partition = new TopicPartition("kafkachaos-work-moved-" + work.round.number(), 0);
-        source = work.brokers.get(0);
-        target = work.brokers.get(work.brokers.size() - 1);
+        source = work.leaders.get(0);
+        target = work.leaders.get(work.leaders.size() - 1);
     }
 
     void run(Round.Part part) {
@@ -49,15 +52,30 @@ final class ReassignmentWork {
             && part.await("the added replica", "old leads [new, old], 2 in sync", () -> describe(reader))
             && part.await("the reassignments in progress", 0, () ->
                 work.admin.listPartitionReassignments(Collections.singleton(partition)).reassignments().get().size())
-            && part.order("a preferred election", () ->
-                work.admin.electLeaders(ElectionType.PREFERRED, Collections.singleton(partition)).partitions().get())
-            && part.await("the elected leader", "new leads [new, old], 2 in sync", () -> describe(reader))
+            && elect(part, reader)
             && part.order("a reassignment that removes a replica", () -> reassign(target))
             && part.await("the remaining replica", "new leads [new], 1 in sync", () -> describe(reader));
         if (isMoved) {
             List<TopicPartition> moved = Collections.singletonList(partition);
             part.ask("a read of the moved record", () ->
                 RecordWork.read(work, reader, moved, soFar -> !soFar.isEmpty()).get(0).value());
+        }
+    }
+
+    // A controller on ZooKeeper may answer long after the election, and other requests would wait behind that answer.
+    private boolean elect(Round.Part part, KafkaConsumer<String, String> reader) {
+        AdminClient own = work.connect();
+        try {
+            Future<?> answer = own.electLeaders(ElectionType.PREFERRED, Collections.singleton(partition)).partitions();
+            return part.await("a preferred election", "new leads [new, old], 2 in sync", () -> {
+                if (answer.isDone()) {
+                    answer.get();
+                }
+
+                return describe(reader);
+            });
+        } finally {
+            own.close(Duration.ZERO);
         }
     }
 

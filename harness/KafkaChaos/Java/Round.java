@@ -21,7 +21,9 @@ final class Round {
         + "|\\w+Authorization|Record(Batch)?TooLarge|InvalidSessionTimeout|EphemeralOnLocalSession)Exception"
         + "|(NoSuchMethod|NoClassDefFound|UnsatisfiedLink)Error");
 
-    private static final int POLL_MILLISECONDS = 25;
+    // The polls of many parts would slow a busy cluster further, so each pause is longer than the last.
+    private static final int FIRST_PAUSE_MILLISECONDS = 25;
+    private static final int LONGEST_PAUSE_MILLISECONDS = 500;
 
     private final Map<String, String> order = new HashMap<>();
 
@@ -122,12 +124,14 @@ final class Round {
         boolean await(String request, Object expected, Callable<Object> question) {
             return ask(request, () -> {
                 long deadline = System.nanoTime() + timeoutMilliseconds() * 1_000_000L;
+                int pause = FIRST_PAUSE_MILLISECONDS;
                 for (Object seen = question.call(); !expected.equals(seen); seen = question.call()) {
                     if (System.nanoTime() > deadline) {
                         throw new TimeoutException("it stayed at " + seen);
                     }
 
-                    Thread.sleep(POLL_MILLISECONDS);
+                    Thread.sleep(pause);
+                    pause = Math.min(pause * 3 / 2, LONGEST_PAUSE_MILLISECONDS);
                 }
 
                 return expected;

@@ -22,7 +22,7 @@ internal sealed class EverydayWorkTests
 
         Assert.That((finding.HasPassed, finding.Note), Is.EqualTo((true, (string?)null)));
         Assert.That(finding.Statement, Is.EqualTo(
-            "2 requests got the first round's answers in 2 later rounds: 1 amid a rolling restart and 1 after a step. "
+            "2 requests got the first round's answers in 2 later rounds: 1 amid a rolling restart and 1 after a stage. "
             + "While releases were mixed, Kafka 3.6.0 had the lead."));
     }
 
@@ -35,7 +35,8 @@ internal sealed class EverydayWorkTests
 
         Assert.That(finding.Verdict, Is.EqualTo(Verdict.Failed));
         Assert.That(finding.Statement, Is.EqualTo(
-            $"In step 1 (upgrade), a committed read by {Java} got \"[committed, aborted, last]\", and \"[committed, last]\" before. "
+            $"In step 1 (upgrade), a committed read by {Java} got \"[committed, aborted, last]\", "
+            + "and \"[committed, last]\" before. "
             + "kafka-a-1 ran Kafka 3.9.2; kafka-b-1 ran Kafka 3.6.0. The first round had Kafka 3.6.0. kafka-b-1 had the lead. "
             + "The request went to kafka-b-1."));
     }
@@ -75,7 +76,24 @@ internal sealed class EverydayWorkTests
         var finding = Judge(First(refused, Zstd), After(Read, Zstd));
 
         Assert.That(finding.HasPassed);
-        Assert.That(finding.Note, Is.EqualTo("Not tested: a committed read (PolicyViolationException: no)"));
+        Assert.That(finding.Note, Is.EqualTo("Not tested: transactions (no)"));
+    }
+
+    [TestCase("3.7.2", "2", "3.9.2", "1 or 2", ExpectedResult = Verdict.Passed)]
+    [TestCase("3.7.2", "2", "3.9.2", "0", ExpectedResult = Verdict.Failed)]
+    [TestCase("3.6.0", "1", "3.7.2", "2", ExpectedResult = Verdict.Failed)]
+    [TestCase("3.7.1", "2", "3.7.2", "1", ExpectedResult = Verdict.Failed)]
+    [TestCase("3.8.1", "2", "3.9.2", "1", ExpectedResult = Verdict.Failed)]
+    public Verdict IntendedChange_Excuses_OnlyItsAnswerAndOnlyAcrossItsRelease(string from, string before, string to, string after)
+    {
+        var answer = Read with { Request = "the offset of the highest timestamp", Text = before };
+        var first = Round(WorkOccasion.First, 9, from, from, [answer]) with { Step = null };
+
+        var finding = Judge(first, Round(WorkOccasion.AfterStage, 40, to, from, [answer with { Text = after }]));
+
+        const string Note = "Changed on purpose: the offset of the highest timestamp (KAFKA-16310)";
+        Assert.That(finding.Note, Is.EqualTo(finding.HasPassed ? Note : null));
+        return finding.Verdict;
     }
 
     [Test]
@@ -85,7 +103,8 @@ internal sealed class EverydayWorkTests
 
         var finding = Judge(First(Read, Zstd), After(Read, lacking));
 
-        Assert.That((finding.HasPassed, finding.Note), Is.EqualTo((true, "Not tested: zstd records (the image lacks that codec)")));
+        Assert.That(finding.HasPassed);
+        Assert.That(finding.Note, Is.EqualTo("Not tested: zstd records (the image lacks that codec)"));
     }
 
     [Test]

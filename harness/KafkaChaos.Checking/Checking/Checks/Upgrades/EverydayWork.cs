@@ -1,4 +1,5 @@
 using KafkaChaos.Histories;
+using KafkaChaos.Model;
 
 namespace KafkaChaos.Checking;
 
@@ -60,11 +61,11 @@ internal static class EverydayWork
 
         var oracle = first.Answers.Where(answer => answer.Outcome == WorkOutcome.Answered).ToLookup(KeyOf);
         var differences = later.SelectMany(round => DifferencesIn(round, oracle))
-            .ToLookup(difference => IntendedChange.Of(first, difference));
+            .ToLookup(difference => IntentOf(difference, first));
         var unanswered = first.Answers
             .Where(answer => answer.Outcome is not (WorkOutcome.Answered or WorkOutcome.Refused or WorkOutcome.Skipped))
             .Select(answer => new WorkDifference(first, Before: null, answer));
-        var stages = trial.Scenario.TestsRelease ? [] : ClusterSurveyed.DueAfter(trial.Scenario.Steps);
+        var stages = trial.Scenario.TestsRelease ? [] : WorkDone.DueAfter(trial.Scenario.Steps);
         var afterStages = later.Where(round => round.Occasion == WorkOccasion.AfterStage).Select(round => round.Step);
         var lacksRound = stages.Any(step => !afterStages.Contains(step));
         return
@@ -107,6 +108,14 @@ internal static class EverydayWork
             select new WorkDifference(round, before, After: null);
         return changed.Concat(missing);
     }
+
+    /// <returns>Null unless an upgrade across the release of an intended change explains the difference.</returns>
+    private static IntendedChange? IntentOf(WorkDifference difference, WorkDone first) =>
+        difference is { Before: { } before, After: { Outcome: WorkOutcome.Answered } after }
+            ? IntendedChange.All.FirstOrDefault(change => change.Explains(before.Request, before.Text, after.Text)
+                && !change.IsInAnyOf(first.Software.Values)
+                && change.IsInAnyOf(difference.Round.Software.Values))
+            : null;
 
     private static Objection ObjectionTo(WorkDifference difference)
     {

@@ -99,16 +99,22 @@ internal static class EverydayWorkWords
     private static string Told(WorkOccasion occasion) => occasion switch
     {
         WorkOccasion.Mixed => "amid a rolling restart",
-        WorkOccasion.AfterStage => "after a step",
+        WorkOccasion.AfterStage => "after a stage",
         WorkOccasion.ZoneLost => "with a zone lost",
         _ => "after faults",
     };
 
+    private static string NameOfUntested(WorkAnswer untested, WorkDone first)
+    {
+        var isAnyAnswered = first.Answers.Any(answer => answer.Part == untested.Part && answer.Outcome == WorkOutcome.Answered);
+        return isAnyAnswered ? untested.Request : untested.Part ?? $"all requests of {untested.Client}";
+    }
+
     private static string? NoteOf(EverydayWorkFact fact)
     {
         var untested = fact.Untested.DistinctBy(answer => answer.Request)
-            .GroupBy(answer => answer.Text, answer => answer.Part is null ? $"all requests of {answer.Client}" : answer.Request)
-            .Select(requests => $"{Names.Some([.. requests])} ({requests.Key.TrimEnd('.')})")
+            .GroupBy(answer => answer.Text.Split(": ", 2)[^1].TrimEnd('.'), answer => NameOfUntested(answer, fact.Rounds[0]))
+            .Select(requests => $"{Names.Some([.. requests.Distinct()])} ({requests.Key})")
             .ToList();
         var changes = fact.Intended.Select(change => $"{change.Request} ({change.Rule.Source})").ToList();
         string?[] notes =

@@ -16,14 +16,14 @@ internal sealed record CoordinatorMap(int Partitions, IReadOnlyDictionary<int, I
 
     public static CoordinatorMap None { get; } = new(0, new Dictionary<int, INode>());
 
-    /// <summary>First gives a partition back to each of the round's brokers that has lost them all in its restart.</summary>
+    /// <summary>First gives a partition back to each of the round's leaders that has lost them all in its restart.</summary>
     /// <exception cref="TimeoutException">The topic doesn't exist, or a broker was not elected.</exception>
     public static CoordinatorMap Find(KafkaRound round, WorkPart part, string topic)
     {
         part.Until("there", () => round.Describe(topic).Exists(partition => partition.Leader >= 0) ? "there" : $"no {topic}");
         var before = round.Describe(topic);
         var owed = (
-            from id in round.Brokers.Select(broker => broker.Node.Id)
+            from id in round.Leaders.Select(broker => broker.Node.Id)
             where !before.Exists(partition => partition.Leader == id)
             select before.Find(partition => partition.Replicas[0] == id && partition.InSyncReplicas.Contains(id)))
             .OfType<PartitionMetadata>()
@@ -46,7 +46,7 @@ internal sealed record CoordinatorMap(int Partitions, IReadOnlyDictionary<int, I
         var minimum = int.Parse(stated.Value, CultureInfo.InvariantCulture);
         var leaders =
             from partition in now
-            join broker in round.Brokers on partition.Leader equals broker.Node.Id
+            join broker in round.Leaders on partition.Leader equals broker.Node.Id
             where partition.InSyncReplicas.Length >= minimum
             select (partition.PartitionId, broker);
         return new(now.Count, leaders.ToDictionary());

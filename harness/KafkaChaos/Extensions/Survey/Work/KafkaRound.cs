@@ -8,7 +8,7 @@ namespace KafkaChaos.Extensions.Survey;
 /// <summary>What both clients need for one round on Kafka.</summary>
 /// <param name="Number">From 1. Groups commit it as their offset.</param>
 /// <param name="Access">Names only the brokers that run.</param>
-/// <param name="Brokers">Those that get partitions. The one that was started last comes last.</param>
+/// <param name="Brokers">Those that get replicas: the one that was started first, the last, and one more.</param>
 /// <param name="Admin">The round's own.</param>
 /// <param name="Timeout">For each request.</param>
 internal sealed record KafkaRound(
@@ -32,17 +32,19 @@ internal sealed record KafkaRound(
     /// <summary>Those that the images of all brokers have.</summary>
     public IReadOnlyList<string> Codecs { get; init; } = [];
 
-    /// <summary>It is new in each round, and each of the brokers leads one partition.</summary>
+    /// <summary>While releases are mixed, these are an old and a new broker. Both lead, and both coordinate.</summary>
+    public List<INode> Leaders => [.. Brokers.Take(2)];
+
+    /// <summary>It is new in each round, and each of the leaders has one partition.</summary>
     public string Topic => FormattableString.Invariant($"{LastingTopic}-librdkafka-{Number}");
 
-    public List<TopicPartition> Partitions => [.. Brokers.Select((_, index) => new TopicPartition(Topic, index))];
+    public List<TopicPartition> Partitions => [.. Leaders.Select((_, index) => new TopicPartition(Topic, index))];
 
     private int Milliseconds => (int)Timeout.TotalMilliseconds;
 
     public IProducer<string, string?> Producer(ProducerConfig config)
     {
         (config.Acks, config.MaxInFlight, config.MessageTimeoutMs) = (Confluent.Kafka.Acks.All, 1, Milliseconds);
-        config.RetryBackoffMs = 25;
         return new ProducerBuilder<string, string?>(config.To(Access)).SetLogHandler((_, _) => { }).Build();
     }
 

@@ -9,6 +9,8 @@ namespace KafkaChaos.Extensions.Survey;
 /// <summary>Does a round of everyday work on Kafka, with librdkafka and the first release's Java client at once.</summary>
 internal sealed class KafkaWork(ICluster cluster, Func<ClientLaunch, JavaWork> createJava) : IAsyncDisposable
 {
+    private const int MostReplicas = 3;
+
     private readonly Release _first = cluster.Topology.Releases.First(release => release.Kind == NodeKind.Kafka);
     private readonly BrokerAbilities _abilities = new(cluster);
     private readonly LastingGroups _lasting = new();
@@ -24,8 +26,7 @@ internal sealed class KafkaWork(ICluster cluster, Func<ClientLaunch, JavaWork> c
         var java = all with { Client = $"Kafka's Java client {_first.QualifiedVersion}" };
         await StartJavaAsync(java);
 
-        // Two brokers from before and the newest make every pair of old and new.
-        List<INode> brokers = [.. running.SkipLast(1).Take(2), running[^1]];
+        List<INode> brokers = [.. running.TakeLast(1).Prepend(running[0]).Union(running).Take(MostReplicas)];
         var access = cluster.Access with { Bootstrap = string.Join(',', running.Select(broker => broker.Endpoint)) };
         using var admin = new AdminClientBuilder(new AdminClientConfig().To(access)).SetLogHandler((_, _) => { }).Build();
         var codecs = await _abilities.CodecsAsync(running, own, java);
@@ -130,6 +131,7 @@ internal sealed class KafkaWork(ICluster cluster, Func<ClientLaunch, JavaWork> c
         {
             ["bootstrap"] = [round.Access.Bootstrap],
             ["brokers"] = round.Brokers.Select(broker => $"{broker.Node.Id}"),
+            ["leaders"] = round.Leaders.Select(broker => $"{broker.Node.Id}"),
             ["codecs"] = round.Codecs,
             ["lasting"] = [KafkaRound.LastingTopic],
             ["topics"] = [KafkaRound.LastingTopic, .. topics.Select(topic => topic.Name)],

@@ -38,9 +38,9 @@ internal sealed class LibrdkafkaWork(KafkaRound round, WorkPart all, WorkIds ids
     private TopicSpecification NewTopic()
     {
         var brokers = round.Brokers.Select(broker => broker.Node.Id).ToList();
-        var replicas = Enumerable.Range(0, brokers.Count)
+        var replicas = Enumerable.Range(0, round.Leaders.Count)
             .ToDictionary(leader => leader, List<int> (leader) => [.. brokers[leader..], .. brokers[..leader]]);
-        return new() { Name = round.Topic, NumPartitions = brokers.Count, ReplicasAssignments = replicas };
+        return new() { Name = round.Topic, NumPartitions = replicas.Count, ReplicasAssignments = replicas };
     }
 
     private void Delete()

@@ -66,21 +66,22 @@ internal sealed class WorkExtension(Scenario scenario) : IRunExtension
 
         await takeAsync(Observers.Recorder.Now - began);
 
-        // The survey has waited until all replicas are in sync.
-        if (!scenario.TestsRelease && step.Fault.IsStageOfUpgrade())
+        if (step.Target is Target.Nodes { Names: [var only] } && scenario.Steps.ElementAtOrDefault(index + 1)?.Fault == Fault.Kill)
         {
-            if (step.Target is Target.Nodes { Names: [var only] })
-            {
-                IsNewMix(index, Observers.Cluster.Named(only));
-            }
+            // The round with the lost zone has this mix.
+            IsNewMix(index, Observers.Cluster.Named(only));
+        }
 
+        // The survey has waited until all replicas are in sync.
+        if (!scenario.TestsRelease && WorkDone.DueAfter(scenario.Steps).Contains(index))
+        {
             await WorkAsync(index, WorkOccasion.AfterStage, cancellationToken);
         }
     }
 
     public async Task BetweenNodesAsync(int index, INode restarted, CancellationToken cancellationToken)
     {
-        if (IsNewMix(index, restarted))
+        if (MixesReleases(index) && IsNewMix(index, restarted))
         {
             await SurveyExtension.WaitForReplicasAsync(scenario, _stage!, index, cancellationToken);
             await WorkAsync(index, WorkOccasion.Mixed, cancellationToken);
@@ -91,6 +92,15 @@ internal sealed class WorkExtension(Scenario scenario) : IRunExtension
     public Task CloseAsync(bool isKept, CancellationToken cancellationToken) => DisposeAsync().AsTask();
 
     public ValueTask DisposeAsync() => Interlocked.Exchange(ref _rounds, null)?.DisposeAsync() ?? ValueTask.CompletedTask;
+
+    /// <summary>Whether a step's nodes differ in what they speak. Another run has the way up of one that rolls back.</summary>
+    private bool MixesReleases(int index) => scenario.Steps[index] switch
+    {
+        { Fault: Fault.Restart, Options: FaultOptions.Replacement { Settings: var settings } } =>
+            settings?.ContainsKey("inter.broker.protocol.version") == true,
+        { Fault: Fault.Upgrade } => !scenario.Steps.Any(step => step.Fault == Fault.Downgrade),
+        _ => true,
+    };
 
     /// <summary>Notes a mix of restarted and other nodes. It is new with each stage, role, and release in the lead.</summary>
     private bool IsNewMix(int index, INode restarted)

@@ -14,7 +14,8 @@ namespace KafkaChaos.Extensions.Survey;
 /// <param name="Token">Ends the round.</param>
 internal sealed record WorkPart(ConcurrentQueue<WorkAnswer> Answers, string Client, TimeSpan Timeout, CancellationToken Token)
 {
-    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(25);
+    // The polls of many parts would slow a busy cluster further, so a pause grows with the wait.
+    private static readonly TimeSpan FirstPause = TimeSpan.FromMilliseconds(25);
 
     /// <summary>Null for all of the client's requests.</summary>
     public string? Name { get; init; }
@@ -61,7 +62,7 @@ internal sealed record WorkPart(ConcurrentQueue<WorkAnswer> Answers, string Clie
                 throw new TimeoutException($"it stayed at {seen}");
             }
 
-            Token.WaitHandle.WaitOne(PollInterval);
+            Token.WaitHandle.WaitOne(FirstPause + (began.Elapsed / 20));
             Token.ThrowIfCancellationRequested();
         }
 
