@@ -20,7 +20,19 @@ steps:
       - { when: first-commit, within: 20s, as: dark, power-off: { role: voters } }
       - { after: 0s, power-on: { same-as: dark } }
 
-  # A leader returns with writes that nobody else has. It is cut off while it drops them, and then tries again.
+  # A leader returns with writes that nobody else has. Its successor has no clients, and so no newer write, which is
+  # when ZooKeeper has a follower truncate its log. It is cut off while it does, and then tries again.
+  - repeat: 2
+    steps:
+      - { when: writes-succeed, within: 60s, as: ahead, isolate: { role: zookeeper-leader, from: peers } }
+      - { after: 500ms, as: all, isolate: { zone: [a, b, c], from: clients } }
+      - { after: 0s, slow: { same-as: all, toward: { same-as: ahead }, delay: 300ms } }
+      - { after: 3s, heal: { same-as: ahead, wait: nothing } }
+      - { when: { moment: truncation, of: { same-as: ahead } }, within: 20s, isolate: { same-as: ahead, from: peers } }
+      - { after: 3s, heal: { same-as: all } }
+      - { when: writes-succeed, within: 60s, hard-restart: { same-as: ahead } }
+
+  # The same after the successor has written, so that the former leader gets a snapshot instead.
   - repeat: 2
     steps:
       - { when: writes-succeed, within: 60s, as: ahead, isolate: { role: zookeeper-leader, from: peers } }

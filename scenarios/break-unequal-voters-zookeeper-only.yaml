@@ -39,14 +39,19 @@ steps:
       - { when: writes-succeed, within: 60s, start: { same-as: brief } }
 
   # The leader dies with proposals that no follower has. Its successor has no clients, and so no newer transaction,
-  # which is when ZooKeeper has a follower truncate its log.
-  - { when: writes-succeed, within: 60s, as: ahead, isolate: { role: zookeeper-leader, from: peers } }
-  - { after: 500ms, as: quiet, isolate: { zone: [a, b, c], from: clients } }
-  - { after: 0s, as: crash, kill: { same-as: ahead } }
-  - { after: 3s, heal: { same-as: ahead } }
-  - { after: 0s, isolate: { same-as: ahead, from: clients } }
-  - { after: 0s, start: { same-as: crash } }
-  - { after: 2s, heal: { same-as: quiet } }
+  # which is when ZooKeeper has a follower truncate its log. The clients come back only after that.
+  - repeat: 2
+    steps:
+      - { when: writes-succeed, within: 60s, as: ahead, isolate: { role: zookeeper-leader, from: peers } }
+      - { after: 500ms, as: quiet, isolate: { zone: [a, b, c], from: clients } }
+      - { after: 0s, kill: { same-as: ahead } }
+      - { after: 3s, heal: { same-as: ahead } }
+      - { after: 0s, isolate: { same-as: ahead, from: clients } }
+      - { after: 0s, start: { same-as: ahead, wait: nothing } }
+      # The moment truncation would be over before the heal, and ZooKeeper 3.4 lacks it.
+      - when: { log: Truncating log to get in sync, until: New election, of: { same-as: ahead } }
+        within: 20s
+        heal: { same-as: quiet }
 
   # All voters lose power with writes in flight. Whatever they acknowledge now is on no disk.
   - { when: writes-succeed, within: 60s, as: stall, stall-disk: { zone: [a, b, c] } }

@@ -9,6 +9,9 @@ public sealed class KnownBugTests : ClusterTest
 {
     private static IEnumerable<string> Names() => KnownBug.Shown.Select(bug => bug.Scenario);
 
+    private static IEnumerable<string> NamesWithFix() =>
+        KnownBug.Shown.Where(bug => bug.Fixed is not null).Select(bug => bug.Scenario);
+
     [TestCaseSource(nameof(Names))]
     public async Task Scenario_OnTheAffectedRelease_Fails(string name)
     {
@@ -19,11 +22,11 @@ public sealed class KnownBugTests : ClusterTest
         Assert.That(output.Contains($"This is {bug.Id}", StringComparison.Ordinal), Is.EqualTo(bug.Symptom is not null), output);
     }
 
-    [TestCaseSource(nameof(Names))]
+    [TestCaseSource(nameof(NamesWithFix))]
     public async Task Scenario_OnTheFixedRelease_Passes(string name)
     {
         var bug = KnownBug.Shown.Single(known => known.Scenario == name);
-        var version = VersionWord.Of(new(bug.Rule.Software, bug.Fixed));
+        var version = VersionWord.Of(new(bug.Rule.Software, bug.Fixed!));
 
         var (code, output) = await OnceMore.IfInDoubtAsync(() => ToolProcess.RunAsync("run", name, "--version", version, "--runs", Runs), 0);
 

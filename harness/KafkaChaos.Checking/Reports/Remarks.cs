@@ -14,7 +14,7 @@ internal static class Remarks
 
     /// <summary>The notes that even the shortest result has. Nobody opens the report of a pass to learn of those.</summary>
     public static IEnumerable<string> Essential(Judgement judgement) => judgement.Verdict == Verdict.Passed
-        ? [.. OfVerdict(judgement), .. NotesOf(judgement, FailedSends.Property), .. OfRetries(judgement)]
+        ? [.. OfVerdict(judgement), .. NotesOf(judgement, FailedSends.Property, CatchUps.Property), .. OfRetries(judgement)]
         : OfVerdict(judgement);
 
     /// <summary>The notes on records that were written twice or out of order.</summary>
@@ -89,6 +89,7 @@ internal static class Remarks
         // A run that only feeds a service never meant to test the cluster.
         var isOfService = judgement.Impact is { Service: not null, AcknowledgedRecords: 0 };
         var titles = judgement.NotTested
+            .Where(finding => finding.Property != CatchUps.Property) // Its note names the ways.
             .Where(finding => !isOfService || !finding.IsSkipped || finding.Property == ServiceRisk.Property)
             .OrderBy(finding => finding.IsSkipped)
             .Select(finding => Property.TitleOf(finding.Property))

@@ -42,6 +42,9 @@ internal sealed record ZnodeDifference(string Path, IReadOnlyDictionary<string, 
 
     /// <summary>The transaction that created it. If the copies differ in that, it is the latest.</summary>
     public long? Czxid { get; init; }
+
+    /// <summary>The latest transaction that wrote the data of any copy.</summary>
+    public long? Mzxid { get; init; }
 }
 
 /// <summary>

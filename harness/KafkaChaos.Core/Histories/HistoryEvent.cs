@@ -95,6 +95,7 @@ namespace KafkaChaos.Histories;
 [JsonDerivedType(typeof(ControllerSeen), "controller")]
 [JsonDerivedType(typeof(MetadataMoved), "metadata-moved")]
 [JsonDerivedType(typeof(MetadataRecordSkipped), "metadata-record-skipped")]
+[JsonDerivedType(typeof(OwnTopicDeleted), "own-topic-deleted")]
 [JsonDerivedType(typeof(MigrationEnded), "migration-ended")]
 [JsonDerivedType(typeof(BrokerHung), "broker-hung")]
 [JsonDerivedType(typeof(ClusterSurveyed), "survey")]

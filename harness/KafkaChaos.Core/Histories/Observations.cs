@@ -80,6 +80,13 @@ internal sealed record PartitionState(
 /// </param>
 internal sealed record ReplicaAssignment(string Topic, int Partition, IReadOnlyList<int> Replicas) : HistoryEvent;
 
+/// <summary>
+/// KRaft's metadata log shows that a client deleted a topic of KafkaChaos's own: that of the quorum probe, or one that
+/// it loads beside a test. <see href="check-rules.md#deleted-topics">No check fails</see> such a run.
+/// </summary>
+/// <param name="Topic">The topic's name.</param>
+internal sealed record OwnTopicDeleted(string Topic) : HistoryEvent;
+
 /// <summary>What a log line shows.</summary>
 internal enum LogSign
 {
@@ -147,6 +154,18 @@ internal enum LogSign
     /// invariant, too.
     /// </summary>
     UnmatchedCommit,
+
+    /// <summary>A ZooKeeper server begins to catch up by the transactions that it lacks, which may be none.</summary>
+    CatchUpByDiff,
+
+    /// <summary>A ZooKeeper server begins to catch up by a truncation. The line has the last zxid that may stay.</summary>
+    CatchUpByTruncation,
+
+    /// <summary>A ZooKeeper server begins to catch up by a snapshot from its leader.</summary>
+    CatchUpBySnapshot,
+
+    /// <summary>A ZooKeeper server reads a snapshot from its own disk. The file's name has its zxid.</summary>
+    SnapshotRead,
 }
 
 /// <summary>A line of a node's log shows something that the checks need. The time is Docker's.</summary>

@@ -34,6 +34,18 @@ internal record KnownBug(VersionRule Rule)
 
     public static IReadOnlyList<KnownBug> All { get; } =
     [
+        // Only the line 3.4 got a fix, as ZOOKEEPER-1558. The source of 3.9.7 still has the bug.
+        new ShownBug(
+            "zookeeper-1549-dirty-snapshot",
+            UnfixedZooKeeper("ZOOKEEPER-1549", "a server keeps uncommitted writes that got into its snapshot"),
+            "3.9.4",
+            Fixed: null)
+        {
+            Symptom = "a server truncates its log, and then loads a later snapshot of its own. "
+                + "Only unacknowledged writes from between the two differ",
+            Recovery = "While another server leads, stop that one, empty its version-2 folders, and start it.",
+            IsMetByReleaseScenarios = true,
+        },
         new ShownBug(
             "zookeeper-2332-empty-log",
             ZooKeeper(
@@ -41,6 +53,19 @@ internal record KnownBug(VersionRule Rule)
             "3.8.6",
             "3.9.4")
         { Symptom = "a server whose newest log was emptied refuses to start with an EOFException" },
+
+        // Only the line 3.4 got a fix, as ZOOKEEPER-1653. ZOOKEEPER-4269 helps only if currentEpoch.tmp was written.
+        new ShownBug(
+            "zookeeper-2354-old-epoch",
+            UnfixedZooKeeper("ZOOKEEPER-2354", "a server may never start again after a crash while it catches up"),
+            "3.9.4",
+            Fixed: null)
+        {
+            Symptom = "a server ends in a catch-up, and then exits with \"is older than the last zxid\", "
+                + "or with \"Found null\" for currentEpoch.tmp",
+            Recovery = "Delete currentEpoch and currentEpoch.tmp in that server's version-2 folder, and start it.",
+            IsMetByReleaseScenarios = true,
+        },
 
         // It came with the fix for ZOOKEEPER-3911 in Learner.syncWithLeader. That fix was reverted before 3.5.9.
         new(ZooKeeper("ZOOKEEPER-4394", FailsToCatchUp, new Version(3, 9, 3)) with
@@ -126,10 +151,16 @@ internal record KnownBug(VersionRule Rule)
     /// <summary>Whether the scenarios that test a release can fail by it, so that <c>init</c> warns of it.</summary>
     public bool IsMetByReleaseScenarios { get; init; }
 
+    /// <summary>How to repair what it has done, in a sentence. A bug without a fix has that instead.</summary>
+    public string? Recovery { get; init; }
+
     public string Id => Rule.Source;
 
-    /// <summary>The first release from which on all have the fix.</summary>
-    public Release Fix => new(Rule.Software, Rule.Until[^1].ToString());
+    /// <summary>The first release from which on all have the fix; null if there is none.</summary>
+    public Release? Fix => Rule.Until is [.., var last] ? new(Rule.Software, last.ToString()) : null;
+
+    /// <summary>Which release fixes it, in a sentence.</summary>
+    public string Outlook => Fix is { } fix ? $"{fix} fixes it." : "No later release is known to fix it.";
 
     /// <summary>Those that a result can name.</summary>
     public static IEnumerable<KnownBug> Recognized => All.Where(bug => bug.Symptom is not null);
@@ -149,11 +180,13 @@ internal record KnownBug(VersionRule Rule)
     public static List<KnownBug> Of(BugHarm harm, string version) =>
         [.. All.Where(bug => bug.Harm == harm && bug.Rule.Holds(version))];
 
-    /// <summary>The first release that has none of these bugs.</summary>
-    public static Release FixOf(IEnumerable<KnownBug> bugs) => bugs.MaxBy(bug => bug.Rule.Until[^1])!.Fix;
+    /// <summary>The first release that has none of these bugs, each of which must have a fix.</summary>
+    public static Release FixOf(IEnumerable<KnownBug> bugs) => bugs.MaxBy(bug => bug.Rule.Until[^1])!.Fix!;
 
     private static VersionRule ZooKeeper(string id, string what, params IReadOnlyList<Version> fixes) =>
         new(NodeKind.ZooKeeper, what, id, new(3, 0, 0)) { Until = fixes };
+
+    private static VersionRule UnfixedZooKeeper(string id, string what) => new(NodeKind.ZooKeeper, what, id, new(3, 5, 0));
 
     protected static VersionRule Kafka(string id, string what, Version since, Version fix) =>
         new(NodeKind.Kafka, what, id, since) { Until = [fix] };
@@ -165,10 +198,11 @@ internal record KnownBug(VersionRule Rule)
 /// <param name="Scenario">The name of that scenario.</param>
 /// <param name="Rule">Which releases have it.</param>
 /// <param name="Affected">The scenario's own release, on which it was seen to fail.</param>
-/// <param name="Fixed">A release on which it was seen to pass.</param>
-internal sealed record ShownBug(string Scenario, VersionRule Rule, string Affected, string Fixed) : KnownBug(Rule)
+/// <param name="Fixed">A release on which it was seen to pass; null if none has a fix.</param>
+internal sealed record ShownBug(string Scenario, VersionRule Rule, string Affected, string? Fixed) : KnownBug(Rule)
 {
-    /// <summary>What follows <c>run</c> in the command that runs it on both releases.</summary>
-    public IReadOnlyList<string> Arguments =>
-        [Scenario, "--version", $"{VersionWord.Of(new(Rule.Software, Affected))},{VersionWord.Of(new(Rule.Software, Fixed))}"];
+    /// <summary>What follows <c>run</c> in the command that runs it on these releases.</summary>
+    public IReadOnlyList<string> Arguments => Fixed is null
+        ? [Scenario]
+        : [Scenario, "--version", $"{VersionWord.Of(new(Rule.Software, Affected))},{VersionWord.Of(new(Rule.Software, Fixed))}"];
 }

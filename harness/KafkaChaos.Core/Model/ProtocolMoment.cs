@@ -28,6 +28,11 @@ internal sealed record MomentSign(Func<Node, bool> IsOf, Regex Begins, Regex? En
 /// <param name="Signs">One for each kind of these nodes.</param>
 internal sealed record ProtocolMoment(string Name, string Clause, string Owners, params IReadOnlyList<MomentSign> Signs)
 {
+    // The lines with which a ZooKeeper server begins to catch up, in every release.
+    public const string Diff = "Getting a diff from the leader";
+    public const string Truncation = "Truncating log to get in sync with the leader";
+    public const string Snapshot = "Getting a snapshot from leader";
+
     /// <summary>How long a moment lasts if no line ends it.</summary>
     public static readonly TimeSpan UsualLength = TimeSpan.FromSeconds(1);
 
@@ -35,12 +40,17 @@ internal sealed record ProtocolMoment(string Name, string Clause, string Owners,
     private const string Servers = "ZooKeeper servers";
     private const string Brokers = "brokers";
 
-    private const string Diff = "Getting a diff from the leader";
-    private const string Truncation = "Truncating log to get in sync with the leader";
-    private const string Snapshot = "Getting a snapshot from leader";
-
     // The name of a partition's log, such as __consumer_offsets-3.
     private const string Log = @"(?<log>[\w.-]+-\d+)";
+
+    // Before Kafka 2.6, only a leader logs this, and so it doesn't say that it is one.
+    private const string PartitionLed = $@"(Leader|broker=\d+\]) {Log} (with topic id \S+ )?starts at [Ll]eader [Ee]poch";
+
+    // Kafka names the epoch from 2.4.1 on. Earlier releases log no end of this, so only their groups have the moment.
+    private const string LoadingTransactions = @"Loading transaction metadata from (?=\S+ at epoch)";
+
+    // A follower that gives up goes back to the election. The election's own connections log other exceptions.
+    private const string EndOfCatchUp = "received UPTODATE|Exception when (following|observing) the leader|New election";
 
     public static IReadOnlyList<ProtocolMoment> All => field ??=
     [
@@ -58,17 +68,21 @@ internal sealed record ProtocolMoment(string Name, string Clause, string Owners,
             new(IsController, new(@"Truncated to offset \d+ from Fetch response"))),
         new("snapshot", "a follower catches up by a snapshot", $"{Servers} and KRaft controllers",
             CatchUpBy(Snapshot),
-            new(IsController, new("Fetching snapshot .* from Fetch response"), new("Fully truncated the log at"))),
+            new(IsController, new("Fetching snapshot .* from Fetch response"), new("Fully truncated the log at"))
+            {
+                Needs = VersionRule.LogsFetchOfSnapshot,
+            }),
         new("log-loading", "a broker loads its logs", Brokers,
-            new MomentSign(IsBroker, new("Loading logs from log dirs"), new(@"Loaded \d+ logs in "))),
+            new MomentSign(
+                IsBroker, new(@"Loading logs( from log dirs|\.)"), new(@"Loaded \d+ logs in |Logs loading complete"))),
         new("log-truncation", "a broker truncates a log", Brokers,
             new MomentSign(IsBroker, new(@"Log partition=(?!__cluster_metadata).*\] Truncating to offset \d"))),
         new("first-write", "a partition's new leader has acknowledged its first write", Brokers,
-            new MomentSign(IsBroker, new($@"Leader {Log} (with topic id \S+ )?starts at leader epoch")) { AwaitsWrite = true }),
+            new MomentSign(IsBroker, new(PartitionLed)) { AwaitsWrite = true }),
         new("coordinator-loading", "a coordinator loads its state", Brokers,
             new MomentSign(
                 IsBroker,
-                new($"(Scheduling loading of (offsets and group )?|Loading transaction )metadata from {Log}"),
+                new($"(Scheduling loading of (offsets and group )?metadata from |{LoadingTransactions}){Log}"),
                 new($"(Finished loading (of|offsets and group)|Completed loading transaction) metadata from {Log}"))),
     ];
 
@@ -87,9 +101,8 @@ internal sealed record ProtocolMoment(string Name, string Clause, string Owners,
     /// <returns>Null if such a node never has this moment.</returns>
     public MomentSign? SignOf(Node node) => Signs.FirstOrDefault(sign => sign.IsOf(node));
 
-    // A follower that gives up goes back to the election.
     private static MomentSign CatchUpBy(string beginning) =>
-        new(node => node.Kind == NodeKind.ZooKeeper, new(beginning), new("received UPTODATE|Exception when|New election"))
+        new(node => node.Kind == NodeKind.ZooKeeper, new(beginning), new(EndOfCatchUp))
         {
             Needs = VersionRule.LogsEndOfCatchUp,
         };

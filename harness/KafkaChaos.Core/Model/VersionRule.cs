@@ -133,6 +133,9 @@ internal sealed record VersionRule(NodeKind Software, string What, string Source
     public static VersionRule LogsEndOfCatchUp { get; } = new(
         NodeKind.ZooKeeper, "a follower logs that it has caught up", "Learner.syncWithLeader", new Version(3, 5, 5));
 
+    public static VersionRule LogsFetchOfSnapshot { get; } = new(
+        NodeKind.Kafka, "a KRaft follower logs that it fetches a snapshot", "KafkaRaftClient", new Version(3, 6, 0));
+
     /// <summary>The first release that no longer does it, of each line that was mended; empty where all do.</summary>
     public IReadOnlyList<Version> Until { get; init; } = [];
 

@@ -48,9 +48,9 @@ internal sealed class InitBugs
 
         var lines = string.Concat(SuiteLinesReader.Write(missing).Select(line => $"\n  - {line}"));
         draft.Explain(descriptions.Append($"That fails the nightly job, unless {draft.SuitePath} has this under {AcceptedHarmsReader.Key}:{lines}"));
-        Prompt.Ask(new(Askable.AcceptBugs, "Accept that until you upgrade?"));
+        Prompt.Ask(new(Askable.AcceptBugs, "Accept these bugs?"));
         var command = InitDraft.CommandLine(["init", Accept, .. InitWorkflow.WordsOf(parsed).Skip(1)]);
-        draft.Notes.Add($"Some nights may fail because of {bugs}. To accept that until you upgrade:\n  {command}");
+        draft.Notes.Add($"Some nights may fail because of {bugs}. To accept that:\n  {command}");
     }
 
     private static string Describe(AcceptedBug line, Topology topology)
@@ -58,6 +58,6 @@ internal sealed class InitBugs
         var bug = line.Bug;
         var guess = BugAcceptance.IsAssumed(bug, topology) ? ", which is only assumed" : "";
         var release = $"{ProjectVersion.Name(bug.Rule.Software, line.Version)}{guess}";
-        return $"The nightly job tests {release}, and may meet its bug {bug.Id}: {bug.Rule.What}. {bug.Fix} fixes it.";
+        return $"The nightly job tests {release}, and may meet its bug {bug.Id}: {bug.Rule.What}. {bug.Outlook}";
     }
 }

@@ -48,5 +48,5 @@ internal static class BugAcceptance
         : OriginalSettings.Of(topology).HasAssumedRelease;
 
     private static string Needed(AcceptedBug line) =>
-        SuiteAcceptance.Needed(line, $"{line} ({line.Source})", $"{line.Bug.Fix} fixes it.");
+        SuiteAcceptance.Needed(line, $"{line} ({line.Source})", line.Bug.Outlook);
 }

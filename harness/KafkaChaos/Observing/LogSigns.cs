@@ -22,6 +22,10 @@ internal static class LogSigns
         NodeKind.ZooKeeper when RefusedWithoutData.IsMatch(line) => LogSign.RefusedWithoutData,
         NodeKind.ZooKeeper when DigestMismatch.IsMatch(line) => LogSign.DigestMismatch,
         NodeKind.ZooKeeper when UnmatchedCommit.IsMatch(line) => LogSign.UnmatchedCommit,
+        NodeKind.ZooKeeper when Has(line, ProtocolMoment.Diff) => LogSign.CatchUpByDiff,
+        NodeKind.ZooKeeper when Has(line, ProtocolMoment.Truncation) => LogSign.CatchUpByTruncation,
+        NodeKind.ZooKeeper when Has(line, ProtocolMoment.Snapshot) => LogSign.CatchUpBySnapshot,
+        NodeKind.ZooKeeper when Has(line, "Reading snapshot ") => LogSign.SnapshotRead,
         NodeKind.Kafka when VoteWon.IsMatch(line) => LogSign.ElectionWon,
         NodeKind.Kafka when ControllerElected.IsMatch(line) => LogSign.ControllerElected,
         NodeKind.Kafka when PartitionLed.IsMatch(line) => LogSign.PartitionLed,
@@ -34,6 +38,8 @@ internal static class LogSigns
         NodeKind.Kafka when SegmentCut.IsMatch(line) => LogSign.LogCut,
         _ => null,
     };
+
+    private static bool Has(string line, string text) => line.Contains(text, StringComparison.Ordinal);
 
     private static Regex ElectionWon => field ??= new(@"\bLEADING - LEADER ELECTION TOOK - \d+");
 

@@ -3,6 +3,7 @@ using System.Globalization;
 using Confluent.Kafka.Admin;
 using KafkaChaos.Clusters;
 using KafkaChaos.Histories;
+using KafkaChaos.Model;
 using KafkaChaos.Probing;
 
 namespace KafkaChaos.Workloads;
@@ -15,7 +16,7 @@ namespace KafkaChaos.Workloads;
 /// <param name="recorder">Gets every outcome.</param>
 internal sealed class MetadataProbe(ICluster cluster, KRaftMetadata metadata, TimeSpan patience, TimeSpan interval, Recorder recorder) : IQuorumProbe
 {
-    internal const string Topic = "kafkachaos-probe";
+    internal const string Topic = OwnTopics.Probe;
     private const string Setting = "retention.ms";
 
     // Without a rate, this list throttles nothing. Its items are a partition and a broker, which need not exist.

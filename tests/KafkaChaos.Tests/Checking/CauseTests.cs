@@ -52,7 +52,7 @@ internal sealed class CauseTests
     }
 
     [TestCase(true, "Set unclean.leader.election.enable to false. Then a partition stays offline until an in-sync replica is back.")]
-    [TestCase(false, "No setting is at fault. Try the older Kafka 3.6.0, and report this with the run folder.")]
+    [TestCase(false, "No setting is at fault. Report this with the run folder.")]
     public void AReplicaThatWasOutOfSync(bool allowed, string? remedy)
     {
         var story = new Story();

@@ -16,7 +16,7 @@ public sealed partial class ChecksPageTests
     [
         "Services/correct", "Services/blocks", "Outages/load-outgrows-the-heap", "Rehearsals/removed-topic-setting",
         "Defects/skipped-transaction", "Defects/watches-lost", "Defects/offsets-lost", "Defects/interrupted-diff",
-        "Outages/sends-expire-around-a-failover",
+        "Outages/sends-expire-around-a-failover", "KnownBugs/zookeeper-1549",
     ];
 
     private static string Document { get; } =

@@ -51,7 +51,7 @@ public sealed class TypedAnswerTests
             new(Askable.Client, "Which library", "2", "librdkafka"),
             new(Askable.NoTransactions, "Do you do without them?", "yes", ""),
             new(Askable.AcceptHarm, "Accept that for now?", "yes", ""),
-            new(Askable.AcceptBugs, "Accept that until you upgrade?", "yes", "")),
+            new(Askable.AcceptBugs, "Accept these bugs?", "yes", "")),
         ["controllers and further zones"] = new(
             $"{Init} server.properties --ci none --version 4.0.0 --brokers 3 --same-site none --zones broker-2=y --client none",
             [("server.properties", Broker)],
@@ -76,7 +76,7 @@ public sealed class TypedAnswerTests
             new(Askable.Client, "Type files, a library, or none.", "shop/producer.properties"),
             new(Askable.NoTransactions, "Do you do without them?", "yes", ""),
             new(Askable.AcceptHarm, "Accept that for now?", "yes", ""),
-            new(Askable.AcceptBugs, "Accept that until you upgrade?", "yes", "")),
+            new(Askable.AcceptBugs, "Accept these bugs?", "yes", "")),
         ["service and workflow"] = new(
             Init, [("one/compose.yaml", Services), ("two/compose.yaml", Services)],
             new(Askable.Service, "Which service", "2", "mailer"),

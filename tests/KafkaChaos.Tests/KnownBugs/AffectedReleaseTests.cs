@@ -16,4 +16,12 @@ internal sealed class AffectedReleaseTests
     [TestCase("3.9.3", false)]
     public void ZooKeeper4394_InARelease_IsAsItsSourceShows(string release, bool isAffected) =>
         Assert.That(KnownBug.All.Single(bug => bug.Id == "ZOOKEEPER-4394").Rule.Holds(release), Is.EqualTo(isAffected));
+
+    [Test]
+    public void Bug_ThatAResultNames_HasEitherAFixOrARecovery() =>
+        Assert.That(KnownBug.Recognized.Where(bug => (bug.Fix is null) == (bug.Recovery is null)), Is.Empty);
+
+    [Test]
+    public void Bug_ThatAPlanWarnsOf_HasAFixToAdvise() =>
+        Assert.That(KnownBug.All.Where(bug => bug is { Harm: not BugHarm.Other, Fix: null }), Is.Empty);
 }

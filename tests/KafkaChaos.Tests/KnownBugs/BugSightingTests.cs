@@ -161,8 +161,8 @@ internal sealed class BugSightingTests
     }
 
     [TestCase("3.8.6", "Try ZooKeeper 3.9.4,")]
-    [TestCase("3.9.4", "Try the older ZooKeeper 3.8.6,")]
-    public async Task Advice_ForAnUnknownBug_NamesTheReleaseToTry(string version, string advice)
+    [TestCase("3.9.4", "No setting is at fault. Report this")]
+    public async Task Advice_ForAnUnknownBug_NamesOnlyANewerRelease(string version, string advice)
     {
         var run = WithZxid(await ReadAsync(Stray), 0x200000009);
         var topology = run.Scenario.Topology;

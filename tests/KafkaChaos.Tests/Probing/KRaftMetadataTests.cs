@@ -62,6 +62,21 @@ public sealed class KRaftMetadataTests : IAsyncDisposable
         Assert.That(_recorder.Snapshot().Of<ReplicaAssignment>().Count(seen => seen.Topic == topic), Is.EqualTo(events));
     }
 
+    [TestCase(OwnTopics.Probe, 1)]
+    [TestCase("kafkachaos-another", 0)]
+    public async Task Look_TopicIsDeletedAndCreatedAgain_RecordsThatOnceIfTheRunNeedsIt(string topic, int events)
+    {
+        var id = Guid.NewGuid();
+        _log.Add(1, PaperLog.Topic(topic, id));
+        await LookAsync();
+        _log.Add(1, PaperLog.Record(9, 0, to => to.Uuid(id).Untagged()), PaperLog.Topic(topic, Guid.NewGuid()));
+
+        await LookAsync();
+        await LookAsync();
+
+        Assert.That(_recorder.Snapshot().Of<OwnTopicDeleted>().Count(), Is.EqualTo(events));
+    }
+
     [Test]
     public async Task EveryStateSinceTheLookBeforeIsRecordedWithThatLook()
     {

@@ -76,6 +76,25 @@ internal sealed class MomentStepTests
         return Sample.Read(text.Replace("3.9.4", version, StringComparison.Ordinal)).Scenario is not null;
     }
 
+    [TestCase("3.5.2", "snapshot", ExpectedResult = false)]
+    [TestCase("3.5.2", "truncation", ExpectedResult = true)]
+    [TestCase("3.6.0", "snapshot", ExpectedResult = true)]
+    public bool Moment_OnAnOldKRaft_IsValidOnlyIfThatLogsItButOpensInAStoredRun(string version, string moment)
+    {
+        var text = $$"""
+            question: A test's own.
+            topology:
+              zones: { a: { combined: 1 }, b: { combined: 1 }, c: { combined: 1 } }
+              kafka: { version: {{version}}, metadata: kraft }
+              topics: { orders: { partitions: 1, replication: 3, min.insync.replicas: 2 } }
+            load: { rate: 10/s }
+            steps: [{ when: {{moment}}, within: 5s, kill: { zone: a } }]
+            """;
+
+        Assert.That(ScenarioReader.ReadKept(text, "scenario.yaml", topology: null).Scenario, Is.Not.Null);
+        return Sample.Read(text).Scenario is not null;
+    }
+
     [Test]
     public void WaitNothing_OnEveryUndo_IsAnOptionThatIsWrittenAgain()
     {

@@ -28,6 +28,16 @@ public sealed class TreeComparisonTests
         Assert.That(compared.Lost, Is.Empty);
     }
 
+    [Test]
+    public async Task Difference_InTheData_HasTheLatestWriteOfAnyCopy()
+    {
+        FakeServerZnodes[] servers = [new("a", _ => Steady), new("b", _ => Versioned(1) with { Modified = 7 })];
+
+        var compared = await new TreeComparison(servers, TimeSpan.Zero).RunAsync([], TimeSpan.Zero, CancellationToken.None);
+
+        Assert.That(compared.Differences.Single().Mzxid, Is.EqualTo(7));
+    }
+
     [TestCase(Path, true)]
     [TestCase("/brokers/ids/2", false)]
     [TestCase("/trail/1", null)]

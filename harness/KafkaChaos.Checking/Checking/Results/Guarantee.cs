@@ -41,7 +41,7 @@ internal sealed record Guarantee(string Promise, bool IsOfQuorum, Func<Trial, Fa
     {
         var isOpen = finding is { Verdict: Verdict.Failed, ReasonCode: null };
         var broken = isOpen ? ByCheck[finding.Property].FirstOrDefault(known => known.Applies(trial, finding)) : null;
-        if (broken?.ReasonIn(trial) is not { } reason)
+        if (broken?.ReasonIn(trial, finding.Fact) is not { } reason)
         {
             return finding;
         }
@@ -79,18 +79,19 @@ internal sealed record Guarantee(string Promise, bool IsOfQuorum, Func<Trial, Fa
     }
 
     /// <summary>The release whose result says most about one that has broken a guarantee.</summary>
-    private static string OtherRelease(Topology topology, Release broken)
+    /// <returns>Null if there is none to try. Nothing says that an older one is better.</returns>
+    private static string? OtherRelease(Trial trial, Release broken, Fact? fact)
     {
-        var tested = SupportedReleases.RowOf(broken, topology).Tested;
+        var topology = trial.Scenario.Topology;
         var own = ProjectVersion.Of(broken.Kind, broken.QualifiedVersion);
-        if (TeamImage.Of(topology, broken) is not null)
+        var tested = Version.Parse(SupportedReleases.RowOf(broken, topology).Tested[^1]);
+        var other = new Release(broken.Kind, $"{(tested > own ? tested : own)}");
+        if (fact is not null && BugSighting.FitsBugOf(other, trial, fact))
         {
-            return $"Apache's {broken.Kind} {tested[^1]}";
+            return null;
         }
 
-        return Version.Parse(tested[^1]) > own
-            ? $"{broken.Kind} {tested[^1]}"
-            : $"the older {broken.Kind} {tested.Last(version => Version.Parse(version) < own)}";
+        return TeamImage.Of(topology, broken) is not null ? $"Apache's {other}" : tested > own ? $"{other}" : null;
     }
 
     private static Guarantee OfBrokers(string promise, Func<Trial, Fact?, bool>? covers = null) =>
@@ -128,7 +129,7 @@ internal sealed record Guarantee(string Promise, bool IsOfQuorum, Func<Trial, Fa
     private bool Applies(Trial trial, Finding finding) =>
         (IsOfQuorum ? KeptData.ByVoters(trial) : KeptData.ByReplicas(trial)) && Covers(trial, finding.Fact);
 
-    private Reason ReasonIn(Trial trial)
+    private Reason ReasonIn(Trial trial, Fact? fact)
     {
         var kind = IsOfQuorum && !trial.Scenario.Topology.IsKRaft ? NodeKind.ZooKeeper : NodeKind.Kafka;
 
@@ -142,7 +143,9 @@ internal sealed record Guarantee(string Promise, bool IsOfQuorum, Func<Trial, Fa
             : "An in-sync replica always kept its disk, and unclean elections were off.";
         var cause = $"{string.Join(" or ", builds)} broke its guarantee that {Promise}. {proof}";
         var newest = releases.MaxBy(release => ProjectVersion.Of(kind, release.QualifiedVersion))!;
-        var remedy = $"{NoSetting} Try {OtherRelease(trial.Scenario.Topology, newest)}, and report this with the run folder.";
+        var remedy = OtherRelease(trial, newest, fact) is { } other
+            ? $"{NoSetting} Try {other}, and report this with the run folder."
+            : $"{NoSetting} Report this with the run folder.";
         return new(cause, remedy, ReasonCodes.GuaranteeBroken);
     }
 }

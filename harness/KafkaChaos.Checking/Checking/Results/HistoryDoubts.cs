@@ -32,6 +32,21 @@ internal static class HistoryDoubts
         };
     }
 
+    /// <summary>A deleted topic looks like lost writes and like an outage, so no failure stands beside it.</summary>
+    public static IReadOnlyList<Finding> DoubtDeletedTopics(Trial trial, IReadOnlyList<Finding> findings)
+    {
+        if (DeletedTopics.Of(trial) is not { } reason)
+        {
+            return findings;
+        }
+
+        return [.. findings.Select(finding => finding switch
+        {
+            { Verdict: Verdict.Passed } or { NotTested: true } or { ReasonCode: ReasonCodes.CheckerError } => finding,
+            _ => finding.For(reason) with { Verdict = Verdict.Inconclusive },
+        })];
+    }
+
     /// <summary>Gives inconclusive findings their shared cause: only clients were recorded, or the history is cut short.</summary>
     public static IReadOnlyList<Finding> Explain(History history, IReadOnlyList<Finding> findings)
     {

@@ -21,6 +21,7 @@ internal static class Judge
 
         // 4. Take back the failures that a flawed history can't prove, and say why checks are inconclusive.
         findings = HistoryDoubts.WithdrawFailures(trial.History, findings);
+        findings = HistoryDoubts.DoubtDeletedTopics(trial, findings);
         findings = HistoryDoubts.Explain(trial.History, findings);
 
         // 5. Name the known bugs that the evidence fits, and the other guarantees that the software broke.

@@ -35,7 +35,8 @@ namespace KafkaChaos.Histories;
 /// <item>23: <c>moment-awaited</c>, <c>round-undone</c>, the field <c>asked</c> of <c>start-deferred</c>,
 /// <c>limited</c> for a <c>heal</c>, and <c>acknowledged</c> and <c>czxid</c> for a znode that differs.</item>
 /// <item>25: <c>untracked-writes</c>, and the field <c>unseenEnd</c>.</item>
-/// <item>28: <c>work</c>.</item>
+/// <item>28: <c>work</c>, <c>own-topic-deleted</c>, the field <c>mzxid</c>, and the signs <c>catch-up-by-diff</c>,
+/// <c>catch-up-by-truncation</c>, <c>catch-up-by-snapshot</c> and <c>snapshot-read</c>.</item>
 /// </list>
 /// </remarks>
 internal sealed class RecordedEvidence
@@ -79,6 +80,9 @@ internal sealed class RecordedEvidence
 
     /// <summary>Whether rehearsals and release scenarios did rounds of everyday work.</summary>
     public bool EverydayWork => _format >= 28;
+
+    /// <summary>Whether it says how ZooKeeper's servers caught up.</summary>
+    public bool CatchUps => _format >= 28;
 
     /// <summary>If a later version recorded it: its format and ours, in words. Else null.</summary>
     public string? NewerFormat => _format > HistoryFormat.Version

@@ -76,8 +76,14 @@ internal static class MomentFields
             return $"only {moment.Owners} have the moment {moment.Name}, and {lacking}";
         }
 
+        // A stored run must open, even if it waited in vain.
+        if (reading.IsStored)
+        {
+            return null;
+        }
+
         var names = owners.Select(node => node.Name).ToHashSet();
-        if (!reading.IsStored && reading.Steps.Order.AreSilent(names, reach))
+        if (reading.Steps.Order.AreSilent(names, reach))
         {
             return $"the moment {moment.Name} can't come: every node that could have it is down or paused since an "
                 + "earlier step; let the step before bring one back, with wait: nothing";

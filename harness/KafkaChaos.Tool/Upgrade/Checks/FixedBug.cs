@@ -1,10 +1,10 @@
 namespace KafkaChaos.Tool;
 
-/// <summary>A known bug that a cluster has before an upgrade, and that a later release fixes.</summary>
+/// <summary>A known bug that a cluster has before an upgrade, and that a later release or KRaft ends.</summary>
 /// <param name="Id">Its key in Apache's tracker.</param>
 /// <param name="What">The bug, in one sentence.</param>
 /// <param name="Fix">What ends it, in one sentence.</param>
-/// <param name="Command">The command that runs its scenario on a release with the bug, and on one without.</param>
+/// <param name="Command">The command that runs its scenario on a release with the bug, and on one with a fix, if any.</param>
 internal sealed record FixedBug(string Id, string What, string Fix, string Command)
 {
     /// <summary>Whether this upgrade leaves it as it is.</summary>
@@ -41,6 +41,11 @@ internal sealed record FixedBug(string Id, string What, string Fix, string Comma
         if (topology is not { ZooKeeper: { } zooKeeper, HidesVoters: false } || !bug.Rule.Holds(zooKeeper.Version))
         {
             return null;
+        }
+
+        if (bug.Fix is null)
+        {
+            return migrates ? "No later ZooKeeper is known to fix it, but the move to KRaft ends it." : null;
         }
 
         if (to is not null)

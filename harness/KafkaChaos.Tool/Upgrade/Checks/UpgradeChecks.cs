@@ -117,7 +117,7 @@ internal static class UpgradeChecks
             {
                 var what = $"With {ProjectVersion.Name(NodeKind.Kafka, version)}, {bug.Rule.What}.";
                 var remedy = version == to
-                    ? $"Go to {bug.Fix.Version} or later."
+                    ? $"Go to {bug.Fix!.Version} or later."
                     : $"{bug.Fix} fixes that. Upgrade at a time when you can afford a stall.";
                 yield return new(UpgradeUrgency.Changes, what, remedy, bug.Id) { IsKnownBug = true };
             }

@@ -24,7 +24,13 @@ internal static class ReleaseRow
 
         BatchItem Item(string name)
         {
-            var read = ReleaseVariant.With(InMode(name, endsOnKRaft), after, "after the upgrade");
+            var own = InMode(name, endsOnKRaft);
+            if (LackedMoment(own.Required, upgraded) is { } lack)
+            {
+                return new(name, own) { KeepsLayout = true, Skipped = lack };
+            }
+
+            var read = ReleaseVariant.With(own, after, "after the upgrade");
             var old = InMode(name, today.IsKRaft);
             var before = ReleaseVariant.Objection(old.Required.Topology, today) is null
                 ? ReleaseVariant.With(old, layout.Topology, "before the upgrade")
@@ -55,6 +61,14 @@ internal static class ReleaseRow
         (BatchOutcome.Inconclusive, _) => $"{entry.Name} is inconclusive, so the new release's guarantees are not proven.",
         _ => null,
     };
+
+    /// <returns>Null if the releases log every moment that the scenario waits for.</returns>
+    private static string? LackedMoment(Scenario scenario, List<Release> releases) => (
+        from moment in scenario.Steps.Select(step => step.Moment?.Moment).OfType<ProtocolMoment>()
+        from node in scenario.Topology.Nodes
+        from release in releases
+        where release.Kind == node.Kind && moment.SignOf(node)?.Needs?.Holds(release.QualifiedVersion) == false
+        select $"{release} lacks the moment {moment.Name}.").FirstOrDefault();
 
     private static ReadResult InMode(string name, bool isKRaft) =>
         BuiltInScenarios.InMode(name, isKRaft ? MetadataMode.KRaft : MetadataMode.ZooKeeper);

@@ -146,6 +146,11 @@ internal sealed class KRaftMetadata(ICluster cluster) : IMetadata
                 new MetadataRecordSkipped(record.Type, record.Version) { At = changes.Now });
         }
 
+        foreach (var topic in OwnTopics.Of(cluster.Topology).Where(image.Deleted.Contains))
+        {
+            changes.See($"deletion of {topic}", true, from, _ => new OwnTopicDeleted(topic) { At = changes.Now });
+        }
+
         changes.See("controller", (image.Leader, image.Epoch), from, since => new ControllerSeen(since, image.Leader, image.Epoch) { At = changes.Now });
         foreach (var broker in cluster.AllBrokers.Select(node => node.Node.Id))
         {

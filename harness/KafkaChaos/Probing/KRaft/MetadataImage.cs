@@ -32,6 +32,9 @@ internal sealed record MetadataImage(
     /// <summary>The settings whose first value is from a snapshot, which keeps no earlier ones.</summary>
     public ImmutableHashSet<(string Topic, string Name)> FromSnapshot { get; init; } = [];
 
+    /// <summary>The topics that the log has deleted since its last snapshot, even if they were created again.</summary>
+    public ImmutableHashSet<string> Deleted { get; init; } = [];
+
     public MigrationProgress Migration { get; init; }
 
     /// <summary>The leader epoch in which that was written.</summary>

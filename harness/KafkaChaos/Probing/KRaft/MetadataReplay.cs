@@ -122,6 +122,7 @@ internal sealed class MetadataReplay
             case TopicRemoved topic:
                 var gone = Name(topic.Id);
                 Image = Image with { Topics = Image.Topics.Remove(gone), Settings = Image.Settings.RemoveRange(Image.Settings.Keys.Where(one => one.Topic == gone)) };
+                Image = Image with { Deleted = Image.Deleted.Add(gone) };
                 _names.Remove(topic.Id);
                 break;
             case PartitionAdded added:

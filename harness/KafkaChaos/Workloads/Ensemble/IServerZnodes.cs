@@ -5,7 +5,11 @@ namespace KafkaChaos.Workloads;
 /// <summary>One server's copy of a znode.</summary>
 /// <param name="Created">The transaction that created it, which tells it from an earlier znode of that path.</param>
 /// <param name="State">All that must be equal on every server, as text. It changes with every write.</param>
-internal sealed record ZnodeCopy(long Created, string State);
+internal sealed record ZnodeCopy(long Created, string State)
+{
+    /// <summary>The transaction that last wrote its data.</summary>
+    public long Modified { get; init; } = Created;
+}
 
 /// <summary>Reads the znodes of one ZooKeeper server. Each read sees all that was committed before it began.</summary>
 internal interface IServerZnodes

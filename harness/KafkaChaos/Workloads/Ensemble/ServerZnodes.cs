@@ -100,6 +100,6 @@ internal sealed class ServerZnodes(string node, ZooKeeperSession session, TimeSp
             CultureInfo.InvariantCulture,
             $"version {stat.getVersion()}, czxid 0x{stat.getCzxid():x}, mzxid 0x{stat.getMzxid():x}, "
             + $"aversion {stat.getAversion()}, owner 0x{stat.getEphemeralOwner():x}, data {data}");
-        return new(stat.getCzxid(), state);
+        return new(stat.getCzxid(), state) { Modified = stat.getMzxid() };
     }
 }

@@ -90,6 +90,7 @@ internal sealed class TreeComparison(IReadOnlyList<IServerZnodes> servers, TimeS
             .ToDictionary(server => server.Key, server => server.Value[path].State))
     {
         Czxid = round.Values.Max(tree => tree.GetValueOrDefault(path)?.Created),
+        Mzxid = round.Values.Max(tree => tree.GetValueOrDefault(path)?.Modified),
     };
 
     private async Task<Trees> ReadAsync(IReadOnlyList<string>? paths, CancellationToken token)

@@ -26,6 +26,8 @@ public sealed class FirstDayTests
             accepted:
               - { cluster: [quorum, groups, transactions], harm: stops, without: site {{Building}}, left: 1 of 3 }
               - { topic: parcel.scans, harm: [stops, loses-records], without: site {{Building}}, left: 1 of 3, min.insync.replicas: 2 }
+              - { bug: ZOOKEEPER-1549, release: 3.8.6 }
+              - { bug: ZOOKEEPER-2354, release: 3.8.6 }
               - { bug: ZOOKEEPER-4394, release: 3.8.6 }
               - { bug: ZOOKEEPER-4712, release: 3.8.6 }
 

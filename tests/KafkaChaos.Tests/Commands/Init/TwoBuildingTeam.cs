@@ -23,7 +23,7 @@ internal static class TwoBuildingTeam
         ("Which library", "none"),
         ("Do you do without them?", "no"),
         ("Accept that for now?", "yes"),
-        ("Accept that until you upgrade?", "yes"),
+        ("Accept these bugs?", "yes"),
     ];
 
     public static (string Name, string Text)[] Files =>

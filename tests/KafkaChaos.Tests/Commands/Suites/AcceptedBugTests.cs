@@ -13,11 +13,17 @@ internal sealed class AcceptedBugTests
 {
     private const string Line = "{ bug: ZOOKEEPER-4712, release: 3.8.6 }";
     private const string OtherLine = "{ bug: ZOOKEEPER-4394, release: 3.8.6 }";
+    private const string Dirty = "{ bug: ZOOKEEPER-1549, release: 3.9.4 }";
+    private const string OldEpoch = "{ bug: ZOOKEEPER-2354, release: 3.9.4 }";
     private const string Suite = "resilience/nightly.yaml";
     private const string Init = $"kafkachaos init --ci none {TeamRepository.Places}";
 
     [TestCase(Line, "3.8.6", "zookeeper-4712", ExitCode.Passed)]
     [TestCase(Line, "3.8.6", "zookeeper-4712-digest", ExitCode.Passed)]
+    [TestCase(Dirty, "3.9.4", "zookeeper-1549", ExitCode.Passed)]
+    [TestCase(OldEpoch, "3.9.4", "zookeeper-2354", ExitCode.Passed)]
+    [TestCase(OldEpoch, "3.9.4", "zookeeper-1549", ExitCode.Failed)]
+    [TestCase("", "3.9.4", "zookeeper-2354", ExitCode.Failed)]
     [TestCase("", "3.8.6", "zookeeper-4712", ExitCode.Failed)]
     [TestCase(Line, "3.8.4", "zookeeper-4712", ExitCode.Failed)]
     [TestCase("{ bug: ZOOKEEPER-4712, release: 3.8.6, until: 2020-01-31 }", "3.8.6", "zookeeper-4712", ExitCode.Failed)]
@@ -30,7 +36,7 @@ internal sealed class AcceptedBugTests
         var result = await NightAsync(PlanOf(line, version), judgement);
 
         Assert.That(ExitCode.Of(result), Is.EqualTo(code));
-        Assert.That(result.Entries[0].Reasons[1], code == 0 ? Does.EndWith("4712 (nightly.yaml:2).") : Does.Not.Contain("accepts"));
+        Assert.That(result.Entries[0].Reasons[1], code == 0 ? Does.EndWith($"{run.Split('-')[1]} (nightly.yaml:2).") : Does.Not.Contain("accepts"));
     }
 
     [TestCase(Line, ExitCode.Failed)]
@@ -90,13 +96,15 @@ internal sealed class AcceptedBugTests
         Assert.That(warned, Does.Contain("The nightly job tests ZooKeeper 3.8.6, and may meet its bug ZOOKEEPER-4712"));
         Assert.That(repository.TextOf(Suite), Does.Not.Contain("accepted"));
 
+        var unfixed = $"  - {Dirty}\n  - {OldEpoch}\n".Replace("3.9.4", "3.8.6", StringComparison.Ordinal);
         var command = warned.Split('\n').Single(line => line.Contains("init --accept-bugs", StringComparison.Ordinal));
         var gate = await repository.TypeAsync($"{command} >/dev/null; {command} >/dev/null; {TeamRepository.Gate} --verbose");
-        Assert.That(repository.TextOf(Suite), Does.EndWith($"accepted:\n  - {OtherLine}\n  - {Line}\n"));
+        Assert.That(repository.TextOf(Suite), Does.EndWith($"accepted:\n{unfixed}  - {OtherLine}\n  - {Line}\n"));
         Assert.That(gate, Does.Contain("Accepted: ZOOKEEPER-4712 on ZooKeeper 3.8.6"));
 
         var upgraded = await repository.TypeAsync($"sed -i s/3.8.6/3.9.4/ compose.yaml; {Init}; kafkachaos validate {Suite}");
-        Assert.That(upgraded, Does.Contain("No longer needed: ZOOKEEPER-4712").And.Not.Contain("may meet"));
+        Assert.That(upgraded, Does.Contain("No longer needed: ZOOKEEPER-4712").And.Not.Contain("its bug ZOOKEEPER-4712"));
+        Assert.That(upgraded, Does.Contain("which has that bug, too, so change the release"));
     }
 
     [Test]

@@ -22,13 +22,15 @@ internal sealed class KnownBugTests
         foreach (var bug in KnownBug.Shown)
         {
             var own = BatchInput.Read([Path.Combine(Folder, $"{bug.Scenario}.yaml")]).Items.Single();
-            var variants = BatchVariants.WithVersions([own], bug.Arguments[^1].Split(','));
+            var versions = bug.Fixed is null ? [VersionWord.Of(new(bug.Rule.Software, bug.Affected))] : bug.Arguments[^1].Split(',');
+            var variants = BatchVariants.WithVersions([own], versions);
+            bool[] expected = bug.Fix is null ? [true] : [true, false];
 
             var releases = variants.Select(item => item.Read.Required.Topology.Releases.Single(release => release.Kind == bug.Rule.Software));
             Assert.That(own.Read.Required.Tags, Does.Contain(KnownBug.Tag), bug.Id);
             Assert.That(variants[0].Read, Is.SameAs(own.Read), bug.Id);
             Assert.That(variants.Select(item => item.Skipped), Is.All.Null, bug.Id);
-            Assert.That(releases.Select(release => bug.Rule.Holds(release.Version)), Is.EqualTo((bool[])[true, false]), bug.Id);
+            Assert.That(releases.Select(release => bug.Rule.Holds(release.Version)), Is.EqualTo(expected), bug.Id);
             Assert.That(TestScenario.Named(bug.Scenario).Name, Is.EqualTo(bug.Scenario));
         }
     }
@@ -40,6 +42,16 @@ internal sealed class KnownBugTests
     [TestCase("zookeeper", "3.6.0", "4.3.1", false)]
     public void Plan_AcrossTheFixOfAKRaftBug_NamesItForKRaftClusters(string metadata, string from, string to, bool isNamed) =>
         Assert.That(UpgradePlanTests.Of(metadata, from, "", to).FixedBugs.Any(bug => bug.Id == "KAFKA-15489"), Is.EqualTo(isNamed));
+
+    [TestCase("3.9.2", false)]
+    [TestCase("4.3.1", true)]
+    public void Plan_WithABugThatHasNoFix_NamesItOnlyIfKRaftEndsIt(string to, bool isNamed)
+    {
+        var plan = UpgradePlanTests.Of("zookeeper", "3.6.0", "", to);
+
+        Assert.That(plan.FixedBugs.Any(bug => bug.Id == "ZOOKEEPER-2354"), Is.EqualTo(isNamed));
+        Assert.That(plan.RemainingBugs.Select(bug => bug.Id), Has.No.Member("ZOOKEEPER-2354"));
+    }
 
     [TestCase("3.8.6", "3.9.2", "ZooKeeper 3.9.3 fixed it, so it stays unless you upgrade ZooKeeper, too.")]
     [TestCase("3.8.6", "4.3.1", "ZooKeeper 3.9.3 fixed it, and the move to KRaft ends it, too.")]

@@ -56,6 +56,25 @@ internal sealed class ReleaseRowTests
         Assert.That(items.Select(item => item.Skipped ?? ""), Has.One.Contains("ZooKeeper 3.4.14 lacks the moment"));
     }
 
+    [TestCase("3.5.2", 3)]
+    [TestCase("3.6.0", 4)]
+    public void Suite_OnKRaft_SkipsTheWaitForASnapshotThatItDoesNotLog(string version, int scenarios)
+    {
+        var items = SuiteOn(OnKRaft.Replace("4.3.1", version, StringComparison.Ordinal));
+
+        Assert.That(items.Count(item => item.Skipped is null), Is.EqualTo(scenarios));
+    }
+
+    [TestCase(OnKRaft, "4.3.1", "3.4.1", "3.5.2", "Kafka 3.5.2 lacks the moment snapshot.")]
+    [TestCase(Ensemble, "3.8.6", "3.4.10", "zookeeper:3.4.14", "ZooKeeper 3.4.14 lacks the moment truncation.")]
+    public void Rehearsal_ToAReleaseThatLacksAMoment_SkipsOnlyThatScenario(
+        string topology, string own, string from, string to, string reason)
+    {
+        var items = RehearsalOf(topology.Replace(own, from, StringComparison.Ordinal), to).Items;
+
+        Assert.That(items.Select(item => item.Skipped).OfType<string>(), Is.EqualTo([reason]));
+    }
+
     [TestCase(OnZooKeeper, "Kafka 3.7.0", "Kafka 3.9.2", "ZooKeeper 3.9.4")]
     [TestCase(Ensemble)]
     public void Suite_WithOtherReleasesOfKafka_TestsTheirZooKeeperOnce(string topology, params string[] expected)

@@ -11,6 +11,7 @@ internal static class KnownBugsPage
         var page = new ReferencePage("Known bugs", "`KnownBug.All`");
         AddScenarios(page);
         AddSymptoms(page);
+        AddRecoveries(page);
         AddWarnings(page);
         AddSettings(page);
         return page.ToString();
@@ -28,7 +29,7 @@ internal static class KnownBugsPage
         page.AddTable(["Scenario", "Bug", "Fixed in", "Fails on", "Passes on"], KnownBug.Shown.Select(bug => new[]
         {
             $"[{bug.Scenario}](../scenarios/{KnownBug.Folder}/{bug.Scenario}.yaml)",
-            Plain(bug.Rule.What), $"{bug.Fix}", bug.Affected, bug.Fixed,
+            Plain(bug.Rule.What), bug.Fix?.ToString() ?? "no later release", bug.Affected, bug.Fixed ?? "",
         }));
         page.Add("The last two columns name the tested releases.");
     }
@@ -41,6 +42,16 @@ internal static class KnownBugsPage
         page.AddTable(["Bug", "Evidence", "`init` warns of it"], KnownBug.Recognized.Select(bug => new[]
         {
             bug.Id, Plain(bug.Symptom!), bug.IsMetByReleaseScenarios ? "yes" : "no",
+        }));
+    }
+
+    private static void AddRecoveries(ReferencePage page)
+    {
+        page.Add("## Bugs without a fix");
+        page.Add("[Test a release](releases.md#two-bugs-without-a-fix) explains them, and what to check before you recover.");
+        page.AddTable(["Bug", "From", "To recover"], KnownBug.Recognized.Where(bug => bug.Fix is null).Select(bug => new[]
+        {
+            bug.Id, $"{bug.Rule.Software} {bug.Rule.Since}", Plain(bug.Recovery!),
         }));
     }
 

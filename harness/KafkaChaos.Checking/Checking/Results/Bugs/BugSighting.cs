@@ -14,7 +14,9 @@ internal sealed record BugSighting(string Node, TimeSpan At, string How, IReadOn
     public static IReadOnlyDictionary<string, Func<Trial, Fact, BugSighting?>> Finders { get; } =
         new Dictionary<string, Func<Trial, Fact, BugSighting?>>
         {
+            ["ZOOKEEPER-1549"] = (trial, fact) => new DirtySnapshots(trial).Find(fact),
             ["ZOOKEEPER-2332"] = BugSymptoms.EmptyLog,
+            ["ZOOKEEPER-2354"] = OldEpoch.Find,
             ["ZOOKEEPER-4394"] = (trial, fact) => new StrayWrites(trial).FindRepeated(fact),
             ["ZOOKEEPER-4712"] = (trial, fact) => new StrayWrites(trial).FindLate(fact),
             ["ZOOKEEPER-4925"] = BugSymptoms.MissingLog,
@@ -46,7 +48,7 @@ internal sealed record BugSighting(string Node, TimeSpan At, string How, IReadOn
         var others = found.Skip(1).Select(met => $"{met.Sighting.Node} also met {met.Bug.Id}.").ToList();
         var reason = new Reason(
             FactText.Sentences([$"{name}: {worst.Bug.Rule.What}.", worst.Sighting.How, .. others]),
-            $"Upgrade to {KnownBug.FixOf(bugs)} or later, which fixes {(others.Count == 0 ? "it" : "them")}.",
+            RemedyOf(bugs),
             ReasonCodes.KnownDefect)
         {
             Gist = FactText.Sentences([$"{name}.", worst.Sighting.How, .. others]),
@@ -54,4 +56,15 @@ internal sealed record BugSighting(string Node, TimeSpan At, string How, IReadOn
         };
         return finding.For(reason) with { KnownBugs = bugs.ConvertAll(bug => bug.Id) };
     }
+
+    /// <summary>Whether a release has a bug that the fact fits, whichever release the nodes ran.</summary>
+    public static bool FitsBugOf(Release release, Trial trial, Fact fact) => KnownBug.Recognized.Any(bug =>
+        bug.Rule.Software == release.Kind
+        && bug.Rule.Holds(release.QualifiedVersion)
+        && Finders[bug.Id](trial, fact) is not null);
+
+    // An upgrade for one bug would keep another that has no fix.
+    private static string RemedyOf(List<KnownBug> bugs) => bugs.Find(bug => bug.Fix is null) is { } unfixed
+        ? FactText.Sentences(unfixed.Outlook, unfixed.Recovery)
+        : $"Upgrade to {KnownBug.FixOf(bugs)} or later, which fixes {(bugs.Count == 1 ? "it" : "them")}.";
 }

@@ -23,7 +23,7 @@ internal sealed class SummaryWriter(Judgement judgement, IReadOnlyList<StoryPart
     {
         if (LeadFinding.Of(judgement) is { } lead)
         {
-            return OfObjection(lead);
+            return WithDeletion(OfObjection(lead));
         }
 
         return judgement.ExpectedDamage is { } damage ? OfExpectedDamage(damage) : OfPass();
@@ -47,6 +47,11 @@ internal sealed class SummaryWriter(Judgement judgement, IReadOnlyList<StoryPart
         var needsExample = Focus.GoesByExample(lead) || (summary.Why is null && lead.Verdict == Verdict.Failed);
         return needsExample ? WithExample(summary, lead) : summary;
     }
+
+    // The story looks for the cause of an outage or a loss only in the cluster.
+    private RunSummary WithDeletion(RunSummary summary) => _trial is not null && DeletedTopics.Of(_trial) is { } deletion
+        ? summary with { Why = deletion.Cause, Remedy = deletion.Remedy, Change = deletion.Change, LacksAnswer = false }
+        : summary;
 
     // Without a cause among the steps, what was seen first is the best lead.
     private static RunSummary WithExample(RunSummary summary, Finding lead)
