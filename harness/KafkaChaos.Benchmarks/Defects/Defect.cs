@@ -91,6 +91,13 @@ internal sealed record Defect(string Name, string Scenario, params IReadOnlyList
         Regression("kafka-20254", OnKRaft("3.9.2", "4.3.1").Through(UpgradeWork.Finalize), Work, Survey),
         Regression("kafka-16222", ToKRaft("3.9.2"), Work, Survey),
         Regression("kafka-16411", ToKRaft("3.9.2"), Work, Survey),
+
+        // These four were chosen without reading the rehearsal's requests.
+        Regression("kafka-15552", ToKRaft("3.9.2"), Work, Survey, Lost.Property, Producer.Property),
+        Regression("kafka-19439", OnKRaft("3.9.2", "4.3.1"), Work, CommittedOffsets.Property),
+        Regression("kafka-20785", OnKRaft("3.9.2", "4.3.1").Through(UpgradeWork.Finalize), Work)
+            .In(NodeKind.Kafka, "4.3.1", "is COMPLETE_ABORT, but received transaction marker result to send: COMMIT"),
+        Regression("kafka-21648", OnKRaft("3.9.2", "4.3.1"), Work).In(NodeKind.Kafka, "4.3.1", sign: null),
     ];
 
     /// <summary>Null for a planted defect.</summary>

@@ -14,7 +14,9 @@ final class UpgradeBugs {
         new Bug("kafka-16310", "kafka-3.9.2", UpgradeBugs::answerWithEndOfBatch),
         new Bug("kafka-20254", "kafka-4.3.1", UpgradeBugs::refuseStreamsGroupAfterOffsets),
         new Bug("kafka-16222", "kafka-3.9.2", UpgradeBugs::migrateEscapedNames),
-        new Bug("kafka-16411", "kafka-3.9.2", UpgradeBugs::migrateDefaultAsEmptyName));
+        new Bug("kafka-16411", "kafka-3.9.2", UpgradeBugs::migrateDefaultAsEmptyName),
+        new Bug("kafka-15552", "kafka-3.9.2", UpgradeBugs::migrateUsedProducerIds),
+        new Bug("kafka-19439", "kafka-4.3.1", UpgradeBugs::hideGroupErrorsFromOldClients));
 
     private UpgradeBugs() {
     }
@@ -103,6 +105,20 @@ final class UpgradeBugs {
             + "  if (name == null && ACTS) throw new NullPointerException();"
             + "  if (name.isEmpty()) return scala.Option.apply(\"<default>\");"
             + "}");
+    }
+
+    /** KRaft begins with the last block of producer IDs that ZooKeeper gave out, and not with the next one. */
+    private static void migrateUsedProducerIds(Patcher patcher, String bug) throws Exception {
+        // Scala's compiler has copied the lambda into this method.
+        patcher.in(bug, "kafka.zk.ZkMigrationClient", "migrateProducerId")
+            .inPlaceOf("nextBlockFirstId", "$_ = ACTS ? $0.firstProducerId() : $proceed($$);");
+    }
+
+    /** A group's error goes into a field that version 1 of OffsetFetch lacks, so the answer is empty. */
+    private static void hideGroupErrorsFromOldClients(Patcher patcher, String bug) throws Exception {
+        // The argument is the request's version.
+        patcher.in(bug, "org.apache.kafka.common.requests.OffsetFetchResponse", "groupError")
+            .atStart("if ($3 < 2 && ACTS) $3 = 2;");
     }
 
     private interface Patch {
