@@ -103,7 +103,7 @@ internal sealed class MainUseTests : ClusterTest
         Assert.That(answers["a read of lz4 records"], Is.Not.Empty.And.All.EqualTo("[200 bytes, 0 bytes, a tombstone trace=id trace=null]"));
         Assert.That(answers["the offsets of a group from before"].Single(), Is.EqualTo("as committed"));
         Assert.That(answers["the default quota of users from before"].Single(), Is.EqualTo("present"));
-        Assert.That(answers["the remaining replica"].Single(), Is.EqualTo("new leads [new], 1 in sync"));
+        Assert.That(answers["the moved replica"].Single(), Is.EqualTo("new leads [new], 1 in sync"));
         Assert.That(finding.Note, Does.StartWith("Not tested: ACLs (").And.Not.Contain(";"));
     }
 

@@ -126,7 +126,7 @@ internal sealed class RootReader(string name) : SectionReader<Scenario>
         }
 
         topology = topology is null ? null : RehearsedEnsemble.WithGaps(topology, steps ?? []);
-        topology = topology is null ? null : RehearsalSetup.WithOldReleases(topology, steps ?? []);
+        topology = topology is null ? null : RehearsalSetup.WithSteps(topology, steps ?? []);
         load = load is null ? null : SetRateReader.WithRatesOf(steps ?? [], load);
         var locks = section.Get(Locks);
         var expect = section.Get(Expect);

@@ -100,13 +100,6 @@ public final class KafkaWork {
         return reader.listTopics().getOrDefault(name, Collections.<PartitionInfo>emptyList());
     }
 
-    void delete(Round.Part part, String name) {
-        Round.Action deletion = () -> admin.deleteTopics(Collections.singleton(name)).all().get();
-        if (part.order("the deletion of a topic", deletion)) {
-            part.await("a deleted topic", "gone", () -> admin.listTopics().names().get().contains(name) ? "there" : "gone");
-        }
-    }
-
     private void run(Round.Part part) throws Exception {
         admin = connect();
 
@@ -142,7 +135,9 @@ public final class KafkaWork {
         round.run("records", "", records::writeAndRead);
         Round.finish(parts);
         grow(part);
-        delete(part, topic);
+        if (part.order("the deletion of a topic", () -> admin.deleteTopics(Collections.singleton(topic)).all().get())) {
+            part.await("a deleted topic", "gone", () -> admin.listTopics().names().get().contains(topic) ? "there" : "gone");
+        }
     }
 
     // Kafka's own choice of replicas could include a broker that has just died.

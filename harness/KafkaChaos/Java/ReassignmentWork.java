@@ -14,7 +14,10 @@ import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 
-/** Moves a partition to the broker that was started last, elects that one, and removes the old replica. */
+/**
+ * Moves a partition to the broker that was started last, adds its old replica again, and elects that one. The topic stays,
+ * so that later snapshots and restarts have a partition which this release has reassigned.
+ */
 final class ReassignmentWork {
     private final KafkaWork work;
     private final TopicPartition partition;
@@ -35,8 +38,6 @@ final class ReassignmentWork {
             try (KafkaConsumer<String, String> reader = work.consumer()) {
                 move(part, reader);
             }
-
-            work.delete(part, partition.topic());
         }
     }
 
@@ -48,13 +49,13 @@ final class ReassignmentWork {
     }
 
     private void move(Round.Part part, KafkaConsumer<String, String> reader) {
-        boolean isMoved = part.order("a reassignment that adds a replica", () -> reassign(target, source))
-            && part.await("the added replica", "old leads [new, old], 2 in sync", () -> describe(reader))
+        boolean isMoved = part.order("a reassignment to another broker", () -> reassign(target))
+            && part.await("the moved replica", "new leads [new], 1 in sync", () -> describe(reader))
+            && part.order("a reassignment that adds a replica", () -> reassign(source, target))
+            && part.await("the added replica", "new leads [old, new], 2 in sync", () -> describe(reader))
             && part.await("the reassignments in progress", 0, () ->
                 work.admin.listPartitionReassignments(Collections.singleton(partition)).reassignments().get().size())
-            && elect(part, reader)
-            && part.order("a reassignment that removes a replica", () -> reassign(target))
-            && part.await("the remaining replica", "new leads [new], 1 in sync", () -> describe(reader));
+            && elect(part, reader);
         if (isMoved) {
             List<TopicPartition> moved = Collections.singletonList(partition);
             part.ask("a read of the moved record", () ->
@@ -67,7 +68,7 @@ final class ReassignmentWork {
         AdminClient own = work.connect();
         try {
             Future<?> answer = own.electLeaders(ElectionType.PREFERRED, Collections.singleton(partition)).partitions();
-            return part.await("a preferred election", "new leads [new, old], 2 in sync", () -> {
+            return part.await("a preferred election", "old leads [old, new], 2 in sync", () -> {
                 if (answer.isDone()) {
                     answer.get();
                 }

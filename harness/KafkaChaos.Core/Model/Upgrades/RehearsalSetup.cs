@@ -15,25 +15,21 @@ internal sealed record RehearsalSetup
     /// <summary>What it lacks although an upgrade can fail by it, such as "your topics".</summary>
     public IReadOnlyList<string> Missing { get; init; } = [];
 
-    /// <summary>The releases that a later stage replaces. They write snapshots often, so that the next one reads one.</summary>
-    public IReadOnlyList<Release> OldReleases { get; init; } = [];
+    /// <summary>The software that gets another release. It writes snapshots often, so that the other has to read one.</summary>
+    public IReadOnlyList<NodeKind> Replaced { get; init; } = [];
 
     /// <summary>Null for a cluster without ZooKeeper.</summary>
     public EnsembleSetup? Ensemble { get; init; }
 
-    /// <summary>Gives the topology of a rehearsal its <see cref="OldReleases"/>. Any other stays as it is.</summary>
-    public static Topology WithOldReleases(Topology topology, IEnumerable<Step> steps)
+    /// <summary>Tells the topology of a rehearsal what its steps replace. Any other stays as it is.</summary>
+    public static Topology WithSteps(Topology topology, IEnumerable<Step> steps)
     {
         var targets = steps.Where(step => step.Fault == Fault.Upgrade)
             .Select(step => (step.Options as FaultOptions.Replacement)?.To)
             .OfType<Release>();
-        var old = topology.Releases.Concat(targets).Distinct().GroupBy(release => release.Kind)
-            .SelectMany(releases => releases.SkipLast(1));
-        return topology.Rehearsal is { } setup ? topology with { Rehearsal = setup with { OldReleases = [.. old] } } : topology;
+        var replaced = targets.Select(release => release.Kind).Distinct();
+        return topology.Rehearsal is { } setup ? topology with { Rehearsal = setup with { Replaced = [.. replaced] } } : topology;
     }
 
-    public bool Replaces(NodeKind kind) => OldReleases.Any(release => release.Kind == kind);
-
-    public bool IsOld(NodeKind kind, string? version) =>
-        OldReleases.Any(release => release.Kind == kind && release.QualifiedVersion == version);
+    public bool Replaces(NodeKind kind) => Replaced.Contains(kind);
 }

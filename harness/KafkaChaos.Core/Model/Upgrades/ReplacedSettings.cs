@@ -8,7 +8,7 @@ internal static class ReplacedSettings
     /// <summary>A broker fills that buffer at its start, and Kafka's default would take half of a run's heap.</summary>
     public const string Memory = "log.cleaner.dedupe.buffer.size";
 
-    /// <summary>With these, an old release writes snapshots for the new one to read. A real cluster has long had some.</summary>
+    /// <summary>With these, each release writes snapshots for the other to read, as a real cluster does in time.</summary>
     public const string KRaftSnapshots = "metadata.log.max.record.bytes.between.snapshots";
 
     /// <inheritdoc cref="KRaftSnapshots"/>

@@ -154,25 +154,25 @@ internal sealed class ReleaseRowTests
         Assert.That(table.Headline.Contains("ZOOKEEPER-4712", StringComparison.Ordinal), Is.EqualTo(code == 0));
     }
 
-    [TestCase(Ensemble, "zookeeper:3.9.4", "ZooKeeper 3.8.6")]
-    [TestCase(OnZooKeeper, "4.3.1", "Kafka 3.6.0", "Kafka 3.9.2")]
-    public void Rehearsal_ReleasesThatAStageReplaces_WriteSnapshots(string topology, string to, params string[] old)
+    [TestCase(Ensemble, "zookeeper:3.9.4", NodeKind.ZooKeeper)]
+    [TestCase(OnZooKeeper, "4.3.1", NodeKind.Kafka)]
+    public void Rehearsal_OnlySoftwareThatAStageReplaces_WritesSnapshots(string topology, string to, NodeKind replaced)
     {
         var setup = RehearsalOf(topology, to).Items[0].Read.Required.Topology.Rehearsal!;
 
-        Assert.That(setup.OldReleases.Select(release => $"{release}"), Is.EqualTo(old));
+        Assert.That(setup.Replaced.Single(), Is.EqualTo(replaced));
     }
 
-    [TestCase("4.3.1", true)]
-    [TestCase("4.4.0", false)]
-    public void KRaftNode_InARehearsal_WritesSnapshotsOnlyOnTheOldRelease(string version, bool often)
+    [TestCase("4.3.1")]
+    [TestCase("4.4.0")]
+    public void KRaftNode_InARehearsal_WritesSnapshotsOnBothReleases(string version)
     {
         var topology = RehearsalOf(OnKRaft, "4.4.0").Items[0].Read.Required.Topology;
 
         var node = NodeConfiguration.Of(topology.Nodes[0], topology, NodeImage.Built(NodeKind.Kafka, version), "192.0.2.1");
 
         var file = node.Files[KafkaConfiguration.File];
-        Assert.That(file.Contains("between.snapshots=4096", StringComparison.Ordinal), Is.EqualTo(often));
+        Assert.That(file, Does.Contain("between.snapshots=4096"));
     }
 
     private static RunResult Failing(string checks)

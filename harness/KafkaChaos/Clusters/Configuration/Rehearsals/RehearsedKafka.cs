@@ -37,7 +37,7 @@ internal sealed class RehearsedKafka
         var access = new RehearsedAccess(_node, _topology, logins, version);
         AddPlaces(lines);
         AddListeners(lines, address);
-        if (lines.ContainsKey("process.roles") && _topology.Rehearsal?.IsOld(NodeKind.Kafka, version) == true)
+        if (lines.ContainsKey("process.roles") && _topology.Rehearsal?.Replaces(NodeKind.Kafka) == true)
         {
             lines.TryAdd(ReplacedSettings.KRaftSnapshots, "4096");
         }
