@@ -39,6 +39,7 @@ final class AdminWork {
     // ZooKeeper's paths can't hold these characters, so Kafka encodes them there.
     private static final String ODD = "CN=kafkachaos work/a+b%20*,O=";
 
+    private static final String ADDRESSES = "quotas of addresses";
     private static final String PRESENT = "present";
     private static final String ABSENT = "absent";
 
@@ -74,9 +75,9 @@ final class AdminWork {
         Item ofAll = new Setting(ConfigResource.Type.BROKER, Collections.singletonList(""), brokers, "max.connections.per.ip");
         Item ofOne = new Setting(ConfigResource.Type.BROKER, newest, newest, "max.connections");
         return Arrays.asList(
-            work.round.begin("settings of topics", "", part -> setAndRemove(part, "a setting of existing topics", ofTopics)),
-            work.round.begin("settings of brokers", "", part -> setAndRemove(part, "a setting of all brokers", ofAll)),
-            work.round.begin("settings of brokers", "", part -> setAndRemove(part, "a setting of one broker", ofOne)),
+            begin("settings of topics", part -> setAndRemove(part, "a setting of existing topics", ofTopics)),
+            begin("settings of brokers", part -> setAndRemove(part, "a setting of all brokers", ofAll)),
+            begin("settings of brokers", part -> setAndRemove(part, "a setting of one broker", ofOne)),
             begin("ACLs", "an ACL with odd names", Acl::new),
             begin("users", "a SCRAM user with an odd name", User::new),
             begin("quotas", "the quota of a user with an odd name", isKept -> new Quota(isKept, "user", ODD)),
@@ -85,11 +86,18 @@ final class AdminWork {
             begin("quotas", "the default quota of clients", isKept -> new Quota(isKept, "client-id", null)),
             begin("quotas", "the default quota of a user's clients",
                 isKept -> new Quota(isKept, "user", ODD + "x", "client-id", null)),
-            begin("quotas", "the quota of an address", isKept -> new Quota(isKept, "ip", isKept ? "192.0.2.1" : "192.0.2.2")));
+            begin(ADDRESSES, "the quota of an address", isKept -> new Quota(isKept, "ip", isKept ? "192.0.2.1" : "192.0.2.2")));
+    }
+
+    private Thread begin(String name, Round.Job job) {
+        // The manual has both bugs of Kafka's migration, which no team can fix.
+        String migration = work.round.text("migration");
+        boolean meetsBug = migration.equals("Beginning") || (migration.equals("DualWrite") && name.equals(ADDRESSES));
+        return work.round.begin(name, "", meetsBug ? part -> part.skip("Kafka can't change them during its migration") : job);
     }
 
     private Thread begin(String name, String subject, Items items) {
-        return work.round.begin(name, "", part -> {
+        return begin(name, part -> {
             Item kept = items.of(true);
             String request = subject + " from before";
             if (!work.round.isFirst()) {

@@ -37,6 +37,9 @@ internal sealed class MigrationStages(UpgradeFacts facts, PlannedFile brokers)
                     + "start it again. It has met a race in the first election."),
                 Backup(facts.Brokers, Copy),
                 .. brokers.Set(facts.Brokers, Quorum(brokers, NodeRole.Broker)),
+                new Instruction.Note(
+                    "Change no setting, ACL or quota until all brokers have restarted, because the request can hang. "
+                    + "Remove no quota of a client or an address until the migration has ended."),
                 .. facts.Platform.IsByHand ? RestartInSafeOrder() : [facts.Roll(facts.Brokers), _commands.WritesToZooKeeper],
                 new Instruction.Note("If replicas stay out of sync now, restart the broker that leads their partitions."),
             ],

@@ -34,7 +34,7 @@ internal sealed record EverydayWorkFact(Verdict Verdict, IReadOnlyList<WorkDone>
 /// <see href="upgrades.md#everyday-work">everyday work</see> before its load, and compares each later round with that.
 /// Fails if a request gets another answer or an error, unless that is an
 /// <see href="upgrades.md#intended-changes">intended change</see>. Also fails if a request gets no answer within 30 s,
-/// unless the machine was overloaded for most of that round.
+/// or in a migration within minutes, unless the machine was overloaded for most of that round.
 /// <para>A request is not tested if the first round was refused by a release, an image or a setting. After any other
 /// error in the first round, the check is inconclusive. So it is if a request or the round after a stage is
 /// missing.</para>

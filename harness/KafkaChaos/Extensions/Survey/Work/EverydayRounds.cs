@@ -12,6 +12,7 @@ internal sealed class EverydayRounds : IAsyncDisposable
     // A request to a healthy cluster takes a fraction of a second, and a group's first join three seconds.
     private static readonly TimeSpan RequestTimeout = TimeSpan.FromSeconds(30);
 
+    private readonly Scenario _scenario;
     private readonly ICluster _cluster;
     private readonly Recorder _recorder;
     private readonly KafkaWork? _kafka;
@@ -20,7 +21,7 @@ internal sealed class EverydayRounds : IAsyncDisposable
 
     public EverydayRounds(Scenario scenario, ICluster cluster, RunSetup setup)
     {
-        (_cluster, _recorder) = (cluster, setup.Recorder);
+        (_scenario, _cluster, _recorder) = (scenario, cluster, setup.Recorder);
         _kafka = scenario.WorksWith(NodeKind.Kafka) ? new(cluster, launch => Java(launch, "kafka")) : null;
         _zooKeeper = scenario.WorksWith(NodeKind.ZooKeeper) ? new(cluster, launch => Java(launch, "zookeeper")) : null;
 
@@ -31,19 +32,23 @@ internal sealed class EverydayRounds : IAsyncDisposable
     /// <param name="step">The index of the step in which or after which it runs.</param>
     /// <param name="occasion">Why it runs.</param>
     /// <param name="leaders">The controller and ZooKeeper's leader.</param>
-    /// <param name="hasZooKeeper">False once a migration may have switched it off.</param>
     /// <param name="cancellationToken">Ends the round.</param>
-    public async Task WorkAsync(
-        int? step, WorkOccasion occasion, IEnumerable<INode> leaders, bool hasZooKeeper, CancellationToken cancellationToken)
+    public async Task WorkAsync(int? step, WorkOccasion occasion, IEnumerable<INode> leaders, CancellationToken cancellationToken)
     {
+        var taken = _scenario.Steps.Take((step + 1) ?? 0).ToList();
+        var hasZooKeeper = ClusterSurveyed.Asks(SurveySubject.Znodes, taken);
+        var migration = MigrationAfter(taken, occasion);
         var began = _recorder.Now;
         var leading = leaders.Select(node => node.Name).ToList();
         var running = await FindRunningAsync(cancellationToken);
-        var all = new WorkPart([], "", RequestTimeout, cancellationToken);
+
+        // A change reaches the brokers only after the controller's backlog for ZooKeeper.
+        var timeout = migration == WorkMigration.DualWrite ? 2 * Deadlines.Topics(_cluster) : RequestTimeout;
+        var all = new WorkPart([], "", timeout, cancellationToken);
         _number++;
         var servers = running.FindAll(node => hasZooKeeper && node.Node.Kind == NodeKind.ZooKeeper);
         await Task.WhenAll(
-            _kafka?.WorkAsync(all, _number, running.FindAll(node => node.Node.IsBroker)) ?? Task.CompletedTask,
+            _kafka?.WorkAsync(all, _number, running.FindAll(node => node.Node.IsBroker), migration) ?? Task.CompletedTask,
             _zooKeeper?.WorkAsync(all, _number, servers) ?? Task.CompletedTask);
 
         var answers = all.Answers.Select(answer => answer with { Text = ExitError.Excerpt(answer.Text, _cluster.Topology) })
@@ -58,6 +63,15 @@ internal sealed class EverydayRounds : IAsyncDisposable
     {
         await (_kafka?.DisposeAsync() ?? ValueTask.CompletedTask);
         await (_zooKeeper?.DisposeAsync() ?? ValueTask.CompletedTask);
+    }
+
+    private WorkMigration MigrationAfter(List<Step> taken, WorkOccasion occasion)
+    {
+        var isMixed = occasion == WorkOccasion.Mixed && taken[^1].Fault == Fault.Migrate;
+        var stage = taken.Select(step => step.Options).OfType<FaultOptions.Migration>().LastOrDefault()?.To;
+        return _cluster.Metadata == MetadataMode.ZooKeeper ? (isMixed ? WorkMigration.Beginning : WorkMigration.None)
+            : stage is MigrationStage.Bridge or MigrationStage.KRaft || isMixed ? WorkMigration.DualWrite
+            : WorkMigration.None;
     }
 
     /// <returns>By the time of their start. A new controller has no process until a migration starts it.</returns>

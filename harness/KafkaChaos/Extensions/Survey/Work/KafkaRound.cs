@@ -5,6 +5,18 @@ using KafkaChaos.Model;
 
 namespace KafkaChaos.Extensions.Survey;
 
+/// <summary>The states of a migration in which Kafka can't do all of a round. <c>AdminWork.java</c> has their names.</summary>
+internal enum WorkMigration
+{
+    None,
+
+    /// <summary>Some brokers are set up for it, and forward changes to a controller that may not be.</summary>
+    Beginning,
+
+    /// <summary>KRaft's controller also writes to ZooKeeper.</summary>
+    DualWrite,
+}
+
 /// <summary>What both clients need for one round on Kafka.</summary>
 /// <param name="Number">From 1. Groups commit it as their offset.</param>
 /// <param name="Access">Names only the brokers that run.</param>
@@ -31,6 +43,8 @@ internal sealed record KafkaRound(
 
     /// <summary>Those that the images of all brokers have.</summary>
     public IReadOnlyList<string> Codecs { get; init; } = [];
+
+    public WorkMigration Migration { get; init; }
 
     /// <summary>While releases are mixed, these are an old and a new broker. Both lead, and both coordinate.</summary>
     public List<INode> Leaders => [.. Brokers.Take(2)];

@@ -20,7 +20,8 @@ internal sealed class KafkaWork(ICluster cluster, Func<ClientLaunch, JavaWork> c
     /// <param name="all">Gets the answers.</param>
     /// <param name="number">Of the round.</param>
     /// <param name="running">The brokers that run, by the time of their start.</param>
-    public async Task WorkAsync(WorkPart all, int number, IReadOnlyList<INode> running)
+    /// <param name="migration">How far one has come.</param>
+    public async Task WorkAsync(WorkPart all, int number, IReadOnlyList<INode> running, WorkMigration migration)
     {
         var own = all with { Client = $"librdkafka {Library.VersionString}" };
         var java = all with { Client = $"Kafka's Java client {_first.QualifiedVersion}" };
@@ -30,7 +31,7 @@ internal sealed class KafkaWork(ICluster cluster, Func<ClientLaunch, JavaWork> c
         var access = cluster.Access with { Bootstrap = string.Join(',', running.Select(broker => broker.Endpoint)) };
         using var admin = new AdminClientBuilder(new AdminClientConfig().To(access)).SetLogHandler((_, _) => { }).Build();
         var codecs = await _abilities.CodecsAsync(running, own, java);
-        var round = new KafkaRound(number, access, brokers, admin, all.Timeout) { Codecs = codecs };
+        var round = new KafkaRound(number, access, brokers, admin, all.Timeout) { Codecs = codecs, Migration = migration };
         var setup = own with { Name = LibrdkafkaWork.Topics };
         if (await OwnThread.GetAsync(() => Prepare(round, setup, running.Count)) is var (offsets, transactions))
         {
@@ -138,6 +139,7 @@ internal sealed class KafkaWork(ICluster cluster, Func<ClientLaunch, JavaWork> c
             ["settings"] = KafkaRound.TopicSettings.Select(setting => $"{setting.Key}={setting.Value}"),
             ["groups"] = ids.Groups.Select(group => $"{group.Id} {group.Coordinator.Name}"),
             ["transactions"] = ids.Writers.Select(writer => $"{writer.Id} {writer.Group} {writer.Coordinator.Name}"),
+            ["migration"] = [$"{round.Migration}"],
             ["consumerProtocol"] = [$"{hasConsumerProtocol}"],
         };
     }

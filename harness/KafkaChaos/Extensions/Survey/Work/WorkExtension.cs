@@ -40,7 +40,7 @@ internal sealed class WorkExtension(Scenario scenario) : IRunExtension
     }
 
     public Task SeedAsync(CancellationToken cancellationToken) =>
-        _rounds!.WorkAsync(step: null, WorkOccasion.First, [], hasZooKeeper: true, cancellationToken);
+        _rounds!.WorkAsync(step: null, WorkOccasion.First, [], cancellationToken);
 
     public void BeginSteps(RunStage stage) => (_stage, _lastRound) = (stage, stage.Observers.Recorder.Now);
 
@@ -127,9 +127,6 @@ internal sealed class WorkExtension(Scenario scenario) : IRunExtension
         _lastRound = Observers.Recorder.Now;
     }
 
-    private Task WorkAsync(int index, WorkOccasion occasion, CancellationToken cancellationToken)
-    {
-        var hasZooKeeper = ClusterSurveyed.Asks(SurveySubject.Znodes, [.. scenario.Steps.Take(index + 1)]);
-        return _rounds!.WorkAsync(index, occasion, Leaders, hasZooKeeper, cancellationToken);
-    }
+    private Task WorkAsync(int index, WorkOccasion occasion, CancellationToken cancellationToken) =>
+        _rounds!.WorkAsync(index, occasion, Leaders, cancellationToken);
 }
