@@ -80,7 +80,7 @@ internal sealed record Defect(string Name, string Scenario, params IReadOnlyList
         Regression("kafka-16992", OnZooKeeper("2.8.2", "3.6.0"), Work)
             .In(NodeKind.Kafka, "3.6.0", "apiKey: ADD_PARTITIONS_TO_TXN, apiVersion: 4"),
         Regression("kafka-20322", OnKRaft("3.9.2", "4.3.1"), Work) with { Sign = "WRITE_TXN_MARKERS with version 2" },
-        Regression("kafka-16583", OnKRaft("3.6.0", "3.9.2"), Work, Survey, Recovery.Property, UnexpectedExits.Property),
+        Regression("kafka-16583", OnKRaft("3.6.0", "3.9.2"), Work, Invariants.Property, Recovery.Property, UnexpectedExits.Property),
 
         // The survey misses this setting on a sound release, too, so its failure is no catch.
         Regression(

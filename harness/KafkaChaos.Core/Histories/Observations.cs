@@ -166,6 +166,9 @@ internal enum LogSign
 
     /// <summary>A ZooKeeper server reads a snapshot from its own disk. The file's name has its zxid.</summary>
     SnapshotRead,
+
+    /// <summary>A KRaft node can't write its metadata in the cluster's <c>metadata.version</c>.</summary>
+    MetadataUnwritable,
 }
 
 /// <summary>A line of a node's log shows something that the checks need. The time is Docker's.</summary>

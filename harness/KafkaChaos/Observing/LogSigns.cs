@@ -32,6 +32,7 @@ internal static class LogSigns
         NodeKind.Kafka when NodeExists.IsMatch(line) => LogSign.NodeExists,
         NodeKind.Kafka when OutOfSequence.IsMatch(line) => LogSign.OutOfSequence,
         NodeKind.Kafka when DualWriteRefused.IsMatch(line) => LogSign.DualWriteRefused,
+        NodeKind.Kafka when Has(line, "UnwritableMetadataException: Metadata has been lost") => LogSign.MetadataUnwritable,
         NodeKind.ZooKeeper when ZooKeeperRelease.IsMatch(line) => LogSign.Release,
         NodeKind.Kafka when KafkaRelease.IsMatch(line) => LogSign.Release,
         NodeKind.ZooKeeper when TransactionLogCut.IsMatch(line) => LogSign.LogCut,

@@ -1,6 +1,7 @@
 using KafkaChaos.Checking;
 using KafkaChaos.Histories;
 using KafkaChaos.Model;
+using KafkaChaos.Observing;
 using NUnit.Framework;
 
 namespace KafkaChaos.Tests.Checking;
@@ -125,6 +126,21 @@ internal sealed class EverydayWorkTests
         var skipped = new WorkAnswer(client, part, part ?? "all requests", WorkOutcome.Skipped, "no coordinator");
 
         Assert.That(Judge(First(Read, Zstd), After(Zstd, skipped)).Verdict, Is.EqualTo(Verdict.Inconclusive));
+    }
+
+    [Test]
+    public void Upgrade_ANodeCannotWriteItsMetadata_FailsAlthoughAllAnswersAgree()
+    {
+        const string Line = "2027-01-09T03:06:05.631544249Z org.apache.kafka.image.writer.UnwritableMetadataException: "
+            + "Metadata has been lost because the following could not be represented in metadata.version 3.6-IV2: the directory";
+        var (_, sign, text) = LogSigns.Read(NodeKind.Kafka, Line)!.Value;
+        var story = Rehearsal(First(Read), After(Read));
+        story.Events.Add(new LogLine(story.Scenario.Topology.Brokers.First().Name, sign, text) { At = TimeSpan.FromSeconds(38) });
+
+        var finding = InvariantsWords.Describe(Invariants.Check(story.Trial).Single(), story.Trial);
+
+        Assert.That(finding.Verdict, Is.EqualTo(Verdict.Failed));
+        Assert.That(finding.Statement, Does.EndWith("had metadata that the cluster's metadata.version can't hold."));
     }
 
     [Test]

@@ -36,7 +36,7 @@ namespace KafkaChaos.Histories;
 /// <c>limited</c> for a <c>heal</c>, and <c>acknowledged</c> and <c>czxid</c> for a znode that differs.</item>
 /// <item>25: <c>untracked-writes</c>, and the field <c>unseenEnd</c>.</item>
 /// <item>28: <c>work</c>, <c>own-topic-deleted</c>, the field <c>mzxid</c>, and the signs <c>catch-up-by-diff</c>,
-/// <c>catch-up-by-truncation</c>, <c>catch-up-by-snapshot</c> and <c>snapshot-read</c>.</item>
+/// <c>catch-up-by-truncation</c>, <c>catch-up-by-snapshot</c>, <c>snapshot-read</c> and <c>metadata-unwritable</c>.</item>
 /// </list>
 /// </remarks>
 internal sealed class RecordedEvidence

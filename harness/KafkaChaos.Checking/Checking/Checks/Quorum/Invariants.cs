@@ -10,7 +10,8 @@ internal sealed record InvariantsFact(IReadOnlyList<LogLine> Reports) : Fact(Inv
 /// Fails if a node says that its committed data is inconsistent:
 /// <list type="bullet">
 /// <item>ZooKeeper logs a digest mismatch, which it can from 3.6 on, or halts on a commit that is out of order;</item>
-/// <item>a KRaft node halts because it is to truncate the metadata log below the high watermark.</item>
+/// <item>a KRaft node halts because it is to truncate the metadata log below the high watermark;</item>
+/// <item>a KRaft node can't write its metadata in the cluster's <c>metadata.version</c>.</item>
 /// </list>
 /// <para>ZooKeeper writes its snapshots while it commits, so a sound server can log a mismatch of a snapshot's own
 /// digest, or while it catches up from its leader's snapshot. Neither counts. Data that is really wrong also fails the
@@ -36,7 +37,8 @@ internal static class Invariants
     }
 
     private static bool IsReport(LogLine line) =>
-        line.Sign is LogSign.DigestMismatch or LogSign.UnmatchedCommit || ExitErrors.RefusesTruncation(line);
+        line.Sign is LogSign.DigestMismatch or LogSign.UnmatchedCommit or LogSign.MetadataUnwritable
+        || ExitErrors.RefusesTruncation(line);
 
     // One node that has forgotten a commit can elect a leader without it, and then any other may notice.
     private static bool MayHaveLostData(Trial trial, LogLine report)

@@ -17,6 +17,7 @@ internal static class InvariantsWords
         {
             LogSign.DigestMismatch => $" reported a digest mismatch in the znodes{Onset(first, trial)}.",
             LogSign.UnmatchedCommit => " halted on a commit that was out of order.",
+            LogSign.MetadataUnwritable => " had metadata that the cluster's metadata.version can't hold.",
             _ => " halted on a truncation of the metadata log below the high watermark.",
         };
         var evidence = fact.Reports.Select(line => new Evidence(line.At, line.Node, line.Text) { On = [line] });
