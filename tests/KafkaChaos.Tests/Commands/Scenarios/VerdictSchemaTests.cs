@@ -31,7 +31,7 @@ public sealed class VerdictSchemaTests
 
     [TestCase("\"verdict\": \"passed\"", "\"verdict\": \"perhaps\"")]
     [TestCase("\"statement\"", "\"sentence\"")]
-    [TestCase("\"format\": 27", "\"format\": \"27\"")]
+    [TestCase("\"format\": 28", "\"format\": \"28\"")]
     public async Task AnotherFileDoesNot(string right, string wrong)
     {
         var text = VerdictFile.Of([new Story().Judge()]);

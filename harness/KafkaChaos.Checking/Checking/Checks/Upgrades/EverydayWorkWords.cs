@@ -9,7 +9,7 @@ internal static class EverydayWorkWords
 {
     private const string Logs = "Read logs/clients and the nodes' logs in the run folder.";
 
-    public static Property Row => Property.Row(EverydayWork.Property, "everyday work", CheckRank.Loss(12),
+    public static Property Row => Property.Row(EverydayWork.Property, "everyday work", CheckRank.Loss(14),
         PassNeed.OwnProof, ExcusedBy.AnyHost, CheckTraits.None,
         "Everyday requests got the same answers as before the first step.", EverydayWork.Check, Describe);
 
