@@ -124,6 +124,9 @@ internal sealed record VersionRule(NodeKind Software, string What, string Source
     public static VersionRule FlexibleQuotaRequests { get; } = new(
         NodeKind.Kafka, "requests for quotas have a flexible version", "AlterClientQuotasRequest", new Version(2, 8, 0));
 
+    public static VersionRule HighestTimestamp { get; } = new(
+        NodeKind.Kafka, "a client can ask for the offset of the highest timestamp", "KIP-734", new Version(3, 0, 0));
+
     public static VersionRule ExactHighestTimestamp { get; } = new(
         NodeKind.Kafka, "the highest timestamp has its record's offset, and not its batch's", "KAFKA-16310", new Version(3, 8, 0));
 

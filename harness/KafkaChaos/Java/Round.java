@@ -153,7 +153,8 @@ final class Round {
             String outcome = causes.stream().anyMatch(cause -> REFUSAL.matcher(nameOf(cause)).matches()) ? "Refused"
                 : causes.stream().anyMatch(cause -> nameOf(cause).equals("TimeoutException")) ? "TimedOut"
                 : "Failed";
-            print(request, outcome, nameOf(innermost) + ": " + innermost.getMessage());
+            String reason = innermost instanceof LinkageError ? "this client lacks it" : innermost.getMessage();
+            print(request, outcome, nameOf(innermost) + ": " + reason);
         }
 
         private String nameOf(Throwable error) {

@@ -81,6 +81,7 @@ internal sealed class EverydayWorkTests
     }
 
     [TestCase("3.7.2", "2", "3.9.2", "1 or 2", ExpectedResult = Verdict.Passed)]
+    [TestCase("2.8.2", "0", "3.9.2", "0 or 1", ExpectedResult = Verdict.Passed)]
     [TestCase("3.7.2", "2", "3.9.2", "0", ExpectedResult = Verdict.Failed)]
     [TestCase("3.6.0", "1", "3.7.2", "2", ExpectedResult = Verdict.Failed)]
     [TestCase("3.7.1", "2", "3.7.2", "1", ExpectedResult = Verdict.Failed)]
@@ -92,8 +93,7 @@ internal sealed class EverydayWorkTests
 
         var finding = Judge(first, Round(WorkOccasion.AfterStage, 40, to, from, [answer with { Text = after }]));
 
-        const string Note = "Changed on purpose: the offset of the highest timestamp (KAFKA-16310)";
-        Assert.That(finding.Note, Is.EqualTo(finding.HasPassed ? Note : null));
+        Assert.That(finding.Note, finding.HasPassed ? Does.StartWith($"Changed on purpose: {answer.Request} (K") : Is.Null);
         return finding.Verdict;
     }
 
@@ -106,6 +106,14 @@ internal sealed class EverydayWorkTests
 
         Assert.That(finding.HasPassed);
         Assert.That(finding.Note, Is.EqualTo("Not tested: zstd records (the image lacks that codec)"));
+    }
+
+    [Test]
+    public void Part_SkippedOnlyInTheFirstRound_IsNotTested()
+    {
+        var skipped = new WorkAnswer(Java, "transactions", "transactions", WorkOutcome.Skipped, "no coordinator");
+
+        Assert.That(Judge(First(skipped, Zstd), After(Read, Zstd)).Note, Is.EqualTo("Not tested: transactions (no coordinator)"));
     }
 
     [Test]

@@ -9,6 +9,7 @@ internal sealed record IntendedChange(string Request, string Before, string Afte
 {
     public static IReadOnlyList<IntendedChange> All { get; } =
     [
+        new("the offset of the highest timestamp", "0", "1", VersionRule.HighestTimestamp),
         new("the offset of the highest timestamp", "2", "1", VersionRule.ExactHighestTimestamp),
     ];
 

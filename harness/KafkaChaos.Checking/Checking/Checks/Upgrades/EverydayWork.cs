@@ -135,6 +135,10 @@ internal static class EverydayWork
             .Select(round => round.Answers.Where(answer => answer.Outcome == WorkOutcome.Skipped))
             .DefaultIfEmpty([])
             .Aggregate((soFar, next) => soFar.IntersectBy(next.Select(KeyOf), KeyOf));
-        return first.Answers.Where(answer => answer.Outcome == WorkOutcome.Refused).Concat(skipped).DistinctBy(KeyOf);
+
+        // A part that the first round left out has no answers to compare with, whatever later rounds did.
+        var withoutOracle = first.Answers.Where(answer => answer.Outcome == WorkOutcome.Refused
+            || (answer.Outcome == WorkOutcome.Skipped && (answer.Part is null || answer.Part == answer.Request)));
+        return withoutOracle.Concat(skipped).DistinctBy(KeyOf);
     }
 }

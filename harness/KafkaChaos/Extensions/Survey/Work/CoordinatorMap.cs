@@ -9,12 +9,13 @@ namespace KafkaChaos.Extensions.Survey;
 /// <summary>Which broker coordinates which ids, by the partitions of one of Kafka's internal topics.</summary>
 /// <param name="Partitions">How many the topic has.</param>
 /// <param name="Leaders">Of those that can be written now.</param>
-internal sealed record CoordinatorMap(int Partitions, IReadOnlyDictionary<int, INode> Leaders)
+/// <param name="Chosen">The coordinators that a round works with.</param>
+internal sealed record CoordinatorMap(int Partitions, IReadOnlyDictionary<int, INode> Leaders, IReadOnlyList<INode> Chosen)
 {
     // A controller on ZooKeeper may answer an election long after it is done.
     private static readonly TimeSpan ElectionRequest = TimeSpan.FromMilliseconds(500);
 
-    public static CoordinatorMap None { get; } = new(0, new Dictionary<int, INode>());
+    public static CoordinatorMap None { get; } = new(0, new Dictionary<int, INode>(), []);
 
     /// <summary>First gives a partition back to each of the round's leaders that has lost them all in its restart.</summary>
     /// <exception cref="TimeoutException">The topic doesn't exist, or a broker was not elected.</exception>
@@ -46,10 +47,14 @@ internal sealed record CoordinatorMap(int Partitions, IReadOnlyDictionary<int, I
         var minimum = int.Parse(stated.Value, CultureInfo.InvariantCulture);
         var leaders =
             from partition in now
-            join broker in round.Leaders on partition.Leader equals broker.Node.Id
+            join broker in round.Running on partition.Leader equals broker.Node.Id
             where partition.InSyncReplicas.Length >= minimum
             select (partition.PartitionId, broker);
-        return new(now.Count, leaders.ToDictionary());
+        var serving = leaders.ToDictionary();
+
+        // With few partitions, the round's leaders may have none.
+        var chosen = round.Leaders.Concat(serving.Values).Intersect(serving.Values).Take(round.Leaders.Count);
+        return new(now.Count, serving, [.. chosen]);
     }
 
     public bool Serves(string id) => Partitions > 0 && Leaders.ContainsKey(InternalTopics.PartitionOf(id, Partitions));
@@ -61,8 +66,9 @@ internal sealed record CoordinatorMap(int Partitions, IReadOnlyDictionary<int, I
             .Select(number => FormattableString.Invariant($"{prefix}-{number}"))
             .Where(Serves)
             .Select(id => (Id: id, Coordinator: Leaders[InternalTopics.PartitionOf(id, Partitions)]))
+            .Where(choice => Chosen.Contains(choice.Coordinator))
             .DistinctBy(choice => choice.Coordinator)
-            .Take(Leaders.Values.Distinct().Count()),
+            .Take(Chosen.Count),
     ];
 
     private static void Elect(KafkaRound round, List<TopicPartition> partitions)

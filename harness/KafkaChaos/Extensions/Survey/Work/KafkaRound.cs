@@ -20,11 +20,11 @@ internal enum WorkMigration
 /// <summary>What both clients need for one round on Kafka.</summary>
 /// <param name="Number">From 1. Groups commit it as their offset.</param>
 /// <param name="Access">Names only the brokers that run.</param>
-/// <param name="Brokers">Those that get replicas: the one that was started first, the last, and one more.</param>
+/// <param name="Running">The brokers that run, by the time of their start.</param>
 /// <param name="Admin">The round's own.</param>
 /// <param name="Timeout">For each request.</param>
 internal sealed record KafkaRound(
-    int Number, ClusterAccess Access, IReadOnlyList<INode> Brokers, IAdminClient Admin, TimeSpan Timeout)
+    int Number, ClusterAccess Access, IReadOnlyList<INode> Running, IAdminClient Admin, TimeSpan Timeout)
 {
     /// <summary>It lasts for the run, because Kafka deletes a group's offsets with their topic.</summary>
     public const string LastingTopic = "kafkachaos-work";
@@ -45,6 +45,9 @@ internal sealed record KafkaRound(
     public IReadOnlyList<string> Codecs { get; init; } = [];
 
     public WorkMigration Migration { get; init; }
+
+    /// <summary>Those that get replicas: the one that was started first, the last, and one more.</summary>
+    public List<INode> Brokers => [.. new[] { Running[0], Running[^1] }.Union(Running).Take(3)];
 
     /// <summary>While releases are mixed, these are an old and a new broker. Both lead, and both coordinate.</summary>
     public List<INode> Leaders => [.. Brokers.Take(2)];

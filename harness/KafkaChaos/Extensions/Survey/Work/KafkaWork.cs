@@ -9,8 +9,6 @@ namespace KafkaChaos.Extensions.Survey;
 /// <summary>Does a round of everyday work on Kafka, with librdkafka and the first release's Java client at once.</summary>
 internal sealed class KafkaWork(ICluster cluster, Func<ClientLaunch, JavaWork> createJava) : IAsyncDisposable
 {
-    private const int MostReplicas = 3;
-
     private readonly Release _first = cluster.Topology.Releases.First(release => release.Kind == NodeKind.Kafka);
     private readonly BrokerAbilities _abilities = new(cluster);
     private readonly LastingGroups _lasting = new();
@@ -27,13 +25,12 @@ internal sealed class KafkaWork(ICluster cluster, Func<ClientLaunch, JavaWork> c
         var java = all with { Client = $"Kafka's Java client {_first.QualifiedVersion}" };
         await StartJavaAsync(java);
 
-        List<INode> brokers = [.. running.TakeLast(1).Prepend(running[0]).Union(running).Take(MostReplicas)];
         var access = cluster.Access with { Bootstrap = string.Join(',', running.Select(broker => broker.Endpoint)) };
         using var admin = new AdminClientBuilder(new AdminClientConfig().To(access)).SetLogHandler((_, _) => { }).Build();
         var codecs = await _abilities.CodecsAsync(running, own, java);
-        var round = new KafkaRound(number, access, brokers, admin, all.Timeout) { Codecs = codecs, Migration = migration };
+        var round = new KafkaRound(number, access, running, admin, all.Timeout) { Codecs = codecs, Migration = migration };
         var setup = own with { Name = LibrdkafkaWork.Topics };
-        if (await OwnThread.GetAsync(() => Prepare(round, setup, running.Count)) is var (offsets, transactions))
+        if (await OwnThread.GetAsync(() => Prepare(round, setup)) is var (offsets, transactions))
         {
             await WorkAsync(round, own, java, offsets, transactions);
         }
@@ -87,13 +84,13 @@ internal sealed class KafkaWork(ICluster cluster, Func<ClientLaunch, JavaWork> c
     }
 
     /// <returns>Null if the cluster is in no state for a round.</returns>
-    private (CoordinatorMap Offsets, CoordinatorMap Transactions)? Prepare(KafkaRound round, WorkPart part, int running)
+    private (CoordinatorMap Offsets, CoordinatorMap Transactions)? Prepare(KafkaRound round, WorkPart part)
     {
         (CoordinatorMap, CoordinatorMap)? found = null;
         part.Order("the setup of the round's topic and coordinators", () =>
         {
             // A broker that has died stays in the list until its session ends.
-            part.Until($"{running} brokers", () => $"{round.Admin.GetMetadata(round.Timeout).Brokers.Count} brokers");
+            part.Until($"{round.Running.Count} brokers", () => $"{round.Admin.GetMetadata(round.Timeout).Brokers.Count} brokers");
             if (!_hasLastingTopic)
             {
                 CreateTopics(round, part);
