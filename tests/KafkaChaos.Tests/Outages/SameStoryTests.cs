@@ -162,6 +162,7 @@ internal sealed class SameStoryTests
     // Such news has the why: lost or damaged data, a broken guarantee, a service's failure, or a node that must be started.
     private static bool HasWorseNews(Judgement judgement) =>
         RunStory.Of(judgement.Trial!) is [{ Incident: null, IsDamage: true }, ..]
+        || DeletedTopics.Of(judgement.Trial!) is not null
         || judgement.Impact!.Service is not null
         || (LeadFinding.Of(judgement) is { } lead && LeadFinding.ComesBeforeStalls(lead, judgement, hasLoss: false));
 

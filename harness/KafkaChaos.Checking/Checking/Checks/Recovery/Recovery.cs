@@ -69,7 +69,7 @@ internal sealed class Recovery(Trial trial, LastUndo undo)
 
     private static RecoveryFact DecideUnattended(Trial trial, List<UnattendedExit> exits)
     {
-        var reached = trial.Faults.Steps.LastOrDefault()?.Step ?? -1;
+        var reached = trial.Faults.Steps.Max(taken => (int?)taken.Step) ?? -1;
         var missesStart = trial.Scenario.Steps.Skip(reached + 1).Any(step => step.Fault.StartsProcesses());
         var verdict = exits.Exists(exit => exit.IsOfCluster) && !missesStart ? Verdict.Failed : Verdict.Inconclusive;
         return new(verdict, RecoveryCase.StayedDown)
