@@ -41,6 +41,9 @@ final class GroupWork {
             if (!isShared) {
                 return;
             }
+
+            part.ask("the description of a group", () -> describeMembers(group));
+            part.expectError("the deletion of a group with members", () -> delete(work, group));
         }
 
         // An empty group may change its protocol. The next round changes it back.
@@ -53,8 +56,20 @@ final class GroupWork {
         }
 
         part.ask("the offsets of a group", () -> describeOffsets(work, group));
-        part.ask("the members of a group that all have left", () ->
-            work.admin.describeConsumerGroups(Collections.singleton(group)).all().get().get(group).members().size());
+        part.ask("the description of a group that all have left", () -> describeMembers(group));
+        part.ask("the list of groups", () -> work.admin.listConsumerGroups().all().get().stream()
+            .anyMatch(listed -> listed.groupId().equals(group)) ? "has the group" : "lacks the group");
+    }
+
+    static void delete(KafkaWork work, String group) throws Exception {
+        work.admin.deleteConsumerGroups(Collections.singleton(group)).all().get();
+    }
+
+    private String describeMembers(String group) throws Exception {
+        return "members with " + work.admin.describeConsumerGroups(Collections.singleton(group)).all().get().get(group)
+            .members().stream()
+            .map(member -> member.assignment().topicPartitions().size())
+            .collect(Collectors.toList()) + " partitions";
     }
 
     private KafkaConsumer<String, String> member(String group, String setting, String value) {

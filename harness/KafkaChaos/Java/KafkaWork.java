@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.AdminClient;
-import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -77,7 +76,7 @@ public final class KafkaWork {
         Properties all = with(settings);
         all.put("enable.auto.commit", "false");
         all.put("allow.auto.create.topics", "false");
-        all.put("auto.offset.reset", "earliest");
+        all.putIfAbsent("auto.offset.reset", "earliest");
         all.put("fetch.max.wait.ms", "50");
         return new KafkaConsumer<>(all, new StringDeserializer(), new StringDeserializer());
     }
@@ -134,20 +133,7 @@ public final class KafkaWork {
         List<Thread> parts = new ArrayList<>(new TransactionWork(this).begin());
         round.run("records", "", records::writeAndRead);
         Round.finish(parts);
-        grow(part);
-        if (part.order("the deletion of a topic", () -> admin.deleteTopics(Collections.singleton(topic)).all().get())) {
-            part.await("a deleted topic", "gone", () -> admin.listTopics().names().get().contains(topic) ? "there" : "gone");
-        }
-    }
-
-    // Kafka's own choice of replicas could include a broker that has just died.
-    private void grow(Round.Part part) {
-        NewPartitions more = NewPartitions.increaseTo(leaders.size() + 1, Collections.singletonList(brokers));
-        if (part.order("more partitions", () -> admin.createPartitions(Collections.singletonMap(topic, more)).all().get())) {
-            try (KafkaConsumer<String, String> reader = consumer()) {
-                part.await("the added partitions", 1, () -> describe(reader, topic).size() - leaders.size());
-            }
-        }
+        new TopicWork(this).run(part);
     }
 
     private Properties with(String... settings) {

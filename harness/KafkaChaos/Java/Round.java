@@ -120,6 +120,24 @@ final class Round {
             });
         }
 
+        /** The error is the answer, unless it is a timeout or a refusal. Its message differs between releases. */
+        boolean expectError(String request, Action mistake) {
+            try {
+                mistake.run();
+                print(request, "Answered", "accepted");
+                return true;
+            } catch (Exception | LinkageError error) {
+                List<Throwable> causes = causesOf(error);
+                if (!outcomeOf(causes).equals("Failed")) {
+                    fail(request, error);
+                    return false;
+                }
+
+                print(request, "Answered", nameOf(causes.get(causes.size() - 1)));
+                return true;
+            }
+        }
+
         /** Asks until a change has reached the node that answers. */
         boolean await(String request, Object expected, Callable<Object> question) {
             return ask(request, () -> {
@@ -144,17 +162,25 @@ final class Round {
 
         private void fail(String request, Throwable error) {
             error.printStackTrace();
+            List<Throwable> causes = causesOf(error);
+            Throwable innermost = causes.get(causes.size() - 1);
+            String reason = innermost instanceof LinkageError ? "this client lacks it" : innermost.getMessage();
+            print(request, outcomeOf(causes), nameOf(innermost) + ": " + reason);
+        }
+
+        private List<Throwable> causesOf(Throwable error) {
             List<Throwable> causes = new ArrayList<>();
             for (Throwable cause = error; cause != null; cause = cause.getCause()) {
                 causes.add(cause);
             }
 
-            Throwable innermost = causes.get(causes.size() - 1);
-            String outcome = causes.stream().anyMatch(cause -> REFUSAL.matcher(nameOf(cause)).matches()) ? "Refused"
+            return causes;
+        }
+
+        private String outcomeOf(List<Throwable> causes) {
+            return causes.stream().anyMatch(cause -> REFUSAL.matcher(nameOf(cause)).matches()) ? "Refused"
                 : causes.stream().anyMatch(cause -> nameOf(cause).equals("TimeoutException")) ? "TimedOut"
                 : "Failed";
-            String reason = innermost instanceof LinkageError ? "this client lacks it" : innermost.getMessage();
-            print(request, outcome, nameOf(innermost) + ": " + reason);
         }
 
         private String nameOf(Throwable error) {

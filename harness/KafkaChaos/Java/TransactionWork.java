@@ -33,30 +33,55 @@ final class TransactionWork {
     }
 
     private void run(Round.Part part, String id, String group) {
-        KafkaProducer<String, String> producer =
-            work.producer("transactional.id", id, "transaction.timeout.ms", work.round.text("timeout"));
+        KafkaProducer<String, String> first = connect(id);
+        KafkaProducer<String, String> second = connect(id);
         try {
-            boolean isWritten = part.order("the start of a transactional producer", producer::initTransactions)
-                && part.order("the commit of a transaction with offsets", () -> {
-                    write(producer, id, "committed");
-                    sendOffset(producer, group, work.round.number());
-                    producer.commitTransaction();
-                })
-                && part.order("the abort of a transaction with offsets", () -> {
-                    write(producer, id, "aborted");
-                    sendOffset(producer, group, work.round.number() + 1);
-                    producer.abortTransaction();
-                })
-                && part.order("the commit of a transaction after an abort", () -> {
-                    write(producer, id, LAST);
-                    producer.commitTransaction();
-                });
-            if (isWritten) {
+            if (commitAndAbort(part, first, id, group) && takeOver(part, first, second, id)) {
                 read(part, id, group);
+                resetAndDelete(part, group);
             }
         } finally {
-            producer.close(Duration.ZERO);
+            first.close(Duration.ZERO);
+            second.close(Duration.ZERO);
         }
+    }
+
+    private KafkaProducer<String, String> connect(String id) {
+        return work.producer("transactional.id", id, "transaction.timeout.ms", work.round.text("timeout"));
+    }
+
+    private boolean commitAndAbort(Round.Part part, KafkaProducer<String, String> producer, String id, String group) {
+        return part.order("the start of a transactional producer", producer::initTransactions)
+            && part.order("the commit of a transaction with offsets", () -> {
+                write(producer, id, "committed");
+                sendOffset(producer, group, work.round.number());
+                producer.commitTransaction();
+            })
+            && part.order("the abort of a transaction with offsets", () -> {
+                write(producer, id, "aborted");
+                sendOffset(producer, group, work.round.number() + 1);
+                producer.abortTransaction();
+            });
+    }
+
+    private boolean takeOver(Round.Part part, KafkaProducer<String, String> first, KafkaProducer<String, String> second, String id) {
+        return part.order("the start of a producer whose id has an open transaction", () -> {
+                write(first, id, "fenced");
+                second.initTransactions();
+            })
+            && part.expectError("the commit of a fenced producer", first::commitTransaction)
+            && part.order("the commit of a transaction after an abort", () -> {
+                write(second, id, LAST);
+                second.commitTransaction();
+            });
+    }
+
+    private void resetAndDelete(Round.Part part, String group) {
+        part.ask("a reset of a group's offset", () -> {
+            work.admin.alterConsumerGroupOffsets(group, Collections.singletonMap(input, new OffsetAndMetadata(0))).all().get();
+            return GroupWork.describeOffsets(work, group);
+        });
+        part.order("the deletion of a group", () -> GroupWork.delete(work, group));
     }
 
     private void write(KafkaProducer<String, String> producer, String id, String value) throws Exception {

@@ -56,10 +56,11 @@ internal sealed class UpgradeTicket(Layout layout, IReadOnlyList<UpgradeStage> s
     {
         var findings = result.Entries.SelectMany(entry => entry.Decisive?.Judgement?.Findings ?? []);
         var comparison = findings.FirstOrDefault(finding => finding.Property == UpgradeComparison.Property);
+        var work = findings.FirstOrDefault(finding => finding.Property == EverydayWork.Property);
         return comparison is null
             ? "Nothing, because no run came so far."
             : "The acknowledged writes with what was read in the end, and the settings and samples after each stage with "
-                + $"those before the first. {comparison.Statement}";
+                + FactText.Sentences("those before the first.", comparison.Statement, work?.Statement);
     }
 
     private static Regex FileOfPlace => field ??= new(@"(?<=^|, )([^,]+?):\d+(?=,| and |$)");
