@@ -42,9 +42,7 @@ internal sealed class IdleOffsets(ClusterAccess access, string topic, TimeSpan t
 
     public async Task FinalReadAsync(CancellationToken cancellationToken)
     {
-        using var admin = new AdminClientBuilder(ClientSettings.Bounded(new AdminClientConfig(), access, "kafkachaos-offsets"))
-            .SetLogHandler((_, _) => { })
-            .Build();
+        using var offsets = new GroupOffsets(access);
         var unread = new Queue<string>(_committed);
         try
         {
@@ -59,19 +57,12 @@ internal sealed class IdleOffsets(ClusterAccess access, string topic, TimeSpan t
         {
             for (; unread.TryPeek(out var group); unread.Dequeue())
             {
-                recorder.Record(new IdleOffsetRead(group, await ReadAsync(admin, group)) { At = recorder.Now });
+                var read = await offsets.ReadAsync(group, [_partition], new() { RequestTimeout = LogEnds.RequestTimeout });
+                recorder.Record(new IdleOffsetRead(group, read[0]) { At = recorder.Now });
             }
 
             return new Look(true, "read");
         }
-    }
-
-    private async Task<long?> ReadAsync(IAdminClient admin, string group)
-    {
-        var answers = await admin.ListConsumerGroupOffsetsAsync(
-            [new(group, [_partition])], new() { RequestTimeout = LogEnds.RequestTimeout });
-        var offset = answers[0].Partitions[0].Offset;
-        return offset.IsSpecial ? null : offset.Value;
     }
 
     private void CommitForNewGroup(int commits, CancellationToken stop)

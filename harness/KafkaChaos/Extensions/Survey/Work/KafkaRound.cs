@@ -2,6 +2,7 @@ using Confluent.Kafka;
 using Confluent.Kafka.Admin;
 using KafkaChaos.Clusters;
 using KafkaChaos.Model;
+using KafkaChaos.Workloads;
 
 namespace KafkaChaos.Extensions.Survey;
 
@@ -43,6 +44,8 @@ internal sealed record KafkaRound(
 
     /// <summary>Those that the images of all brokers have.</summary>
     public IReadOnlyList<string> Codecs { get; init; } = [];
+
+    public required GroupOffsets Offsets { get; init; }
 
     public WorkMigration Migration { get; init; }
 
@@ -127,9 +130,9 @@ internal sealed record KafkaRound(
     {
         var asked = Enumerable.Range(0, partitions).Select(partition => new TopicPartition(LastingTopic, partition));
         var options = new ListConsumerGroupOffsetsOptions { RequestTimeout = Timeout, RequireStableOffsets = true };
-        var answer = Admin.ListConsumerGroupOffsetsAsync([new(group, [.. asked])], options).GetAwaiter().GetResult();
-        return WorkPart.OfAll(answer[0].Partitions.Select(found =>
-            found.Offset == committed ? "as committed" : found.Offset.IsSpecial ? "no offset" : $"offset {found.Offset}"));
+        var found = Offsets.ReadAsync(group, asked, options).GetAwaiter().GetResult();
+        return WorkPart.OfAll(found.Select(offset =>
+            offset == committed ? "as committed" : offset is null ? "no offset" : $"offset {offset}"));
     }
 
     /// <summary>As a broker knows them now. A request for one topic could create it.</summary>

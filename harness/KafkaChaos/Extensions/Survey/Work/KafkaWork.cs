@@ -28,7 +28,13 @@ internal sealed class KafkaWork(ICluster cluster, Func<ClientLaunch, JavaWork> c
         var access = cluster.Access with { Bootstrap = string.Join(',', running.Select(broker => broker.Endpoint)) };
         using var admin = new AdminClientBuilder(new AdminClientConfig().To(access)).SetLogHandler((_, _) => { }).Build();
         var codecs = await _abilities.CodecsAsync(running, own, java);
-        var round = new KafkaRound(number, access, running, admin, all.Timeout) { Codecs = codecs, Migration = migration };
+        using var committed = new GroupOffsets(access);
+        var round = new KafkaRound(number, access, running, admin, all.Timeout)
+        {
+            Codecs = codecs,
+            Migration = migration,
+            Offsets = committed,
+        };
         var setup = own with { Name = LibrdkafkaWork.Topics };
         if (await OwnThread.GetAsync(() => Prepare(round, setup)) is var (offsets, transactions))
         {
