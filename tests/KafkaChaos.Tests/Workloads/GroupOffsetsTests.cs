@@ -17,14 +17,14 @@ internal sealed class GroupOffsetsTests
 
     // With a plain admin client, librdkafka 2.16 ends the process of the tests here.
     [Test]
-    public void Read_FromABrokerThatNoLongerCoordinates_Throws()
+    public async Task Read_FromABrokerThatNoLongerCoordinates_Throws()
     {
         using var listener = new TcpListener(IPAddress.Loopback, 0);
         listener.Start();
         _ = AcceptAsync(listener);
         using var offsets = new GroupOffsets(new($"{listener.LocalEndpoint}"));
 
-        var error = Assert.CatchAsync<KafkaException>(
+        var error = await Assert.CatchAsync<KafkaException>(
             () => offsets.ReadAsync("billing", [new("orders", 0)], new() { RequestTimeout = TimeSpan.FromMinutes(1) }));
 
         Assert.That(error!.Error.Code, Is.EqualTo(ErrorCode.NotCoordinatorForGroup));
@@ -63,7 +63,7 @@ internal sealed class GroupOffsetsTests
             [
                 .. Int16(isVersion0 ? (short)0 : (short)ErrorCode.UnsupportedVersion),
                 .. Int32(versions.Length),
-                .. versions.SelectMany(byte[] (api) => [.. Int16(api.Key), .. Int16(0), .. Int16(api.Newest)]),
+                .. versions.SelectMany(IEnumerable<byte> (api) => [.. Int16(api.Key), .. Int16(0), .. Int16(api.Newest)]),
             ],
             Metadata => [.. Int32(1), .. self, .. Int16(-1), .. Int32(1), .. Int32(0)],
             FindCoordinator => [.. Int16(0), .. self],
