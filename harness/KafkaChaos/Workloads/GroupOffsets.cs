@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Confluent.Kafka;
 using Confluent.Kafka.Admin;
 using KafkaChaos.Clusters;
@@ -5,37 +6,50 @@ using KafkaChaos.Model;
 
 namespace KafkaChaos.Workloads;
 
-/// <summary>Reads the committed offsets of any group.</summary>
+/// <summary>Reads the committed offsets of any group, also right after its coordinator has moved.</summary>
 /// <remarks>
-/// It asks through a consumer. If a coordinator has just moved, librdkafka up to 2.16 ends the whole process in a client
-/// that has no group of its own.
+/// librdkafka 2.16 copes badly with the answer of a former coordinator. A client without a group of its own ends the whole
+/// process, so this asks through a consumer. And it keeps asking that broker, so the next read gets a new client.
 /// </remarks>
-internal sealed class GroupOffsets : IDisposable
+internal sealed class GroupOffsets(ClusterAccess access) : IDisposable
 {
     private const string Name = "kafkachaos-offsets";
 
-    private readonly IConsumer<Ignore, Ignore> _consumer;
-    private readonly IAdminClient _admin;
-
-    public GroupOffsets(ClusterAccess access)
-    {
-        var config = ClientSettings.Bounded(new ConsumerConfig { GroupId = Name, EnableAutoCommit = false }, access, Name);
-        _consumer = new ConsumerBuilder<Ignore, Ignore>(config).SetLogHandler((_, _) => { }).Build();
-        _admin = new DependentAdminClientBuilder(_consumer.Handle).Build();
-    }
+    // Another thread may still use a client that was replaced.
+    private readonly ConcurrentStack<IDisposable> _clients = [];
+    private volatile IAdminClient? _admin;
 
     /// <returns>An offset for each partition; null where the group has none.</returns>
     /// <exception cref="KafkaException">The coordinator did not tell, as while it loads its log.</exception>
     public async Task<List<long?>> ReadAsync(
         string group, IEnumerable<TopicPartition> partitions, ListConsumerGroupOffsetsOptions options)
     {
-        var answers = await _admin.ListConsumerGroupOffsetsAsync([new(group, [.. partitions])], options);
-        return answers[0].Partitions.ConvertAll(found => found.Offset.IsSpecial ? (long?)null : found.Offset.Value);
+        try
+        {
+            var answers = await (_admin ??= Connect()).ListConsumerGroupOffsetsAsync([new(group, [.. partitions])], options);
+            return answers[0].Partitions.ConvertAll(found => found.Offset.IsSpecial ? (long?)null : found.Offset.Value);
+        }
+        catch (KafkaException moved) when (moved.Error.Code == ErrorCode.NotCoordinatorForGroup)
+        {
+            _admin = null;
+            throw;
+        }
     }
 
     public void Dispose()
     {
-        _admin.Dispose();
-        _consumer.Dispose();
+        while (_clients.TryPop(out var client))
+        {
+            client.Dispose();
+        }
+    }
+
+    private IAdminClient Connect()
+    {
+        var config = ClientSettings.Bounded(new ConsumerConfig { GroupId = Name, EnableAutoCommit = false }, access, Name);
+        var consumer = new ConsumerBuilder<Ignore, Ignore>(config).SetLogHandler((_, _) => { }).Build();
+        var admin = new DependentAdminClientBuilder(consumer.Handle).Build();
+        _clients.PushRange([consumer, admin]);
+        return admin;
     }
 }
