@@ -105,7 +105,7 @@ internal sealed class InitDraft(string folder)
         var missing = _files.Where(file => !Path.Exists(file.Path)).Select(file => TeamFile.New(file.Path, file.Text)).ToList();
         TeamFolder.Write(AmendedSuite is null ? missing : [.. missing, AmendedSuite]);
         var outcomes = _files.Select(file => file.Path).Select(path =>
-            AmendedSuite is not null && path == Path.GetRelativePath(".", SuitePath) ? $"Added the accepted damage to {path}"
+            AmendedSuite is not null && path == Path.GetRelativePath(".", SuitePath) ? $"Added the accepted lines to {path}"
             : missing.Exists(file => file.Path == path) ? $"Wrote {path}"
             : $"Kept  {path}, which exists already");
         return new Document()

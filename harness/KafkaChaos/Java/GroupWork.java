@@ -29,8 +29,7 @@ final class GroupWork {
     }
 
     private void run(Round.Part part, String group) {
-        try (KafkaConsumer<String, String> first = member(group, "heartbeat.interval.ms", "100");
-                KafkaConsumer<String, String> second = member(group, "heartbeat.interval.ms", "100")) {
+        try (KafkaConsumer<String, String> first = classicMember(group); KafkaConsumer<String, String> second = classicMember(group)) {
             boolean isShared = part.await("the partitions of a group's first member", "[2]", () -> poll(first))
                 && part.order("the commit of a group's member", () -> commit(first, 0))
                 && part.await("the partitions after a rebalance", "[1, 1]", () -> poll(first, second))
@@ -48,7 +47,7 @@ final class GroupWork {
 
         // An empty group may change its protocol. The next round changes it back.
         if (Boolean.parseBoolean(work.round.text("consumerProtocol"))) {
-            try (KafkaConsumer<String, String> member = member(group, "group.protocol", "consumer")) {
+            try (KafkaConsumer<String, String> member = member("group.id", group, "group.protocol", "consumer")) {
                 if (part.await("the partitions of a member with the consumer protocol", "[2]", () -> poll(member))) {
                     part.order("a commit with the consumer protocol", () -> commit(member, work.round.number()));
                 }
@@ -72,8 +71,12 @@ final class GroupWork {
             .collect(Collectors.toList()) + " partitions";
     }
 
-    private KafkaConsumer<String, String> member(String group, String setting, String value) {
-        KafkaConsumer<String, String> member = work.consumer("group.id", group, setting, value);
+    private KafkaConsumer<String, String> classicMember(String group) {
+        return member("group.id", group, "heartbeat.interval.ms", "100", "session.timeout.ms", work.round.text("session"));
+    }
+
+    private KafkaConsumer<String, String> member(String... settings) {
+        KafkaConsumer<String, String> member = work.consumer(settings);
         member.subscribe(Collections.singleton(work.round.text("lasting")));
         return member;
     }

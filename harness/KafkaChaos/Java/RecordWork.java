@@ -84,12 +84,13 @@ final class RecordWork {
 
     void writeAndRead(Round.Part part) {
         Map<String, Boolean> written = new LinkedHashMap<>();
-        for (String codec : work.round.list("codecs")) {
-            List<ProducerRecord<String, String>> batch = batchOf(codec, LARGE.substring(0, 200), "", null);
-            written.put(codec, part.order("a write of " + codec + " records", () -> write(batch, codec)));
+        for (String kind : work.round.list("records")) {
+            Round.Action write = kind.equals("large")
+                ? () -> write(batchOf(kind, LARGE))
+                : () -> write(batchOf(kind, LARGE.substring(0, 200), "", null), kind);
+            written.put(kind, part.order("a write of " + kind + " records", write));
         }
 
-        written.put("large", part.order("a write of large records", () -> write(batchOf("large", LARGE))));
         List<ConsumerRecord<String, String>> records = new ArrayList<>();
         if (part.order("a read to the end", () -> records.addAll(readToTheEnd()))) {
             written.keySet().stream().filter(written::get).forEach(kind -> part.ask(

@@ -18,7 +18,8 @@ final class Round {
     // These say that a release, its image or its settings don't offer something. Any other error is not understood.
     private static final Pattern REFUSAL = Pattern.compile(
         "(Unsupported(Version|CompressionType|ForMessageFormat)|PolicyViolation|SecurityDisabled|TopicDeletionDisabled"
-        + "|\\w+Authorization|Record(Batch)?TooLarge|InvalidSessionTimeout|EphemeralOnLocalSession)Exception"
+        + "|\\w+Authorization|Record(Batch)?TooLarge|InvalidSessionTimeout|GroupMaxSizeReached"
+        + "|EphemeralOnLocalSession)Exception"
         + "|(NoSuchMethod|NoClassDefFound|UnsatisfiedLink)Error");
 
     // The polls of many parts would slow a busy cluster further, so each pause is longer than the last.

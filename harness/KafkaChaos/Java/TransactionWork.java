@@ -47,7 +47,7 @@ final class TransactionWork {
     }
 
     private KafkaProducer<String, String> connect(String id) {
-        return work.producer("transactional.id", id, "transaction.timeout.ms", work.round.text("timeout"));
+        return work.producer("transactional.id", id, "transaction.timeout.ms", work.round.text("transactionTimeout"));
     }
 
     private boolean commitAndAbort(Round.Part part, KafkaProducer<String, String> producer, String id, String group) {

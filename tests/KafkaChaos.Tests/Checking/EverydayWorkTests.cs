@@ -109,6 +109,16 @@ internal sealed class EverydayWorkTests
     }
 
     [Test]
+    public void FirstRound_WithAnError_HasItInTheShortResult()
+    {
+        var error = Read with { Outcome = WorkOutcome.Failed, Text = "InvalidTransactionTimeout" };
+
+        var finding = Judge(First(error), After(Read));
+
+        Assert.That(finding.Brief, Is.EqualTo("Before the first step, a committed read got \"InvalidTransactionTimeout\"."));
+    }
+
+    [Test]
     public void Part_SkippedOnlyInTheFirstRound_IsNotTested()
     {
         var skipped = new WorkAnswer(Java, "transactions", "transactions", WorkOutcome.Skipped, "no coordinator");

@@ -19,7 +19,8 @@ internal static class RunLimits
     // All clients and probes of a run come from one address.
     private static readonly Dictionary<string, long> LeastConnections = new()
     {
-        ["maxClientCnxns"] = 20, ["max.connections.per.ip"] = 100,
+        ["maxClientCnxns"] = 20, ["max.connections.per.ip"] = 100, ["max.connections"] = 200,
+        ["max.connection.creation.rate"] = 500,
     };
 
     public static bool DeletesEarly(string name, string value) => IsBelow(LeastRetention, name, value);

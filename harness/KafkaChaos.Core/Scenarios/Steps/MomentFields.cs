@@ -72,7 +72,7 @@ internal static class MomentFields
         var owners = places.Nodes.Where(node => reach?.Nodes.Contains(node.Name) != false && moment.SignOf(node) is not null);
         if (!owners.Any())
         {
-            var lacking = reach is null ? "the topology has none" : $"{Of.Name} names none";
+            var lacking = reach is null ? "the topology has none" : $"the key \"{Of.Name}\" names none";
             return $"only {moment.Owners} have the moment {moment.Name}, and {lacking}";
         }
 

@@ -72,6 +72,7 @@ internal sealed partial class RehearsedFileTests
 
     [TestCase("ssl.cipher.suites=TLS_RSA_WITH_AES_128_GCM_SHA256", "your ssl.cipher.suites")]
     [TestCase("max.connections.per.ip=5", "your max.connections.per.ip")]
+    [TestCase("max.connection.creation.rate=20", "your max.connection.creation.rate")]
     [TestCase("acme.audit.level=3", "your acme.audit.level")]
     [TestCase("log.dirs=/one,/two", "the further folders in log.dirs")]
     public void Setting_ThatTheNodesLack_IsNamed(string line, string phrase) => Assert.That(

@@ -52,7 +52,7 @@ internal static class EverydayWorkWords
             .Select(shown => new Evidence(shown.Round.At, shown.Asked.Client, Told(shown)) { On = [shown.Round] });
         return fact.Say(statement, evidence: [.. evidence]).For(ReasonOf(first, trial)) with
         {
-            Brief = ShortText.Brief($"{When(first.Round, trial)}, {first.Asked.Request} did not get the right answer."),
+            Brief = ShortText.Brief($"{When(first.Round, trial)}, {first.Asked.Request} {Got(first)}."),
         };
     }
 
@@ -66,9 +66,11 @@ internal static class EverydayWorkWords
             $"Don't upgrade until the release's notes or its tracker explain it. {Logs}"),
     };
 
-    private static string Told(WorkDifference difference)
+    private static string Told(WorkDifference difference) =>
+        $"{difference.Asked.Request} by {difference.Asked.Client} {Got(difference)}";
+
+    private static string Got(WorkDifference difference)
     {
-        var asked = $"{difference.Asked.Request} by {difference.Asked.Client}";
         var now = difference.After switch
         {
             null => "was not asked",
@@ -76,7 +78,7 @@ internal static class EverydayWorkWords
             var answer => $"got \"{answer.Text}\"",
         };
         var earlier = difference is { Before: { } before, After: not null } ? $", and \"{before.Text}\" before" : "";
-        return $"{asked} {now}{earlier}";
+        return now + earlier;
     }
 
     private static string NodesOf(WorkDifference difference, WorkDone first)
@@ -107,7 +109,12 @@ internal static class EverydayWorkWords
     private static string NameOfUntested(WorkAnswer untested, WorkDone first)
     {
         var isAnyAnswered = first.Answers.Any(answer => answer.Part == untested.Part && answer.Outcome == WorkOutcome.Answered);
-        return isAnyAnswered ? untested.Request : untested.Part ?? $"all requests of {untested.Client}";
+        return untested switch
+        {
+            { Part: null } => $"all requests of {untested.Client}",
+            { Outcome: WorkOutcome.Refused, Part: var part } when !isAnyAnswered => part,
+            _ => untested.Request,
+        };
     }
 
     private static string? NoteOf(EverydayWorkFact fact)

@@ -1,12 +1,18 @@
 using System.Globalization;
 using System.Text;
 using KafkaChaos.Clusters;
+using KafkaChaos.Model;
 
 namespace KafkaChaos.Extensions.Survey;
 
 /// <summary>What the brokers' images and the team's settings rule out, although no broker would say so.</summary>
 internal sealed class BrokerAbilities(ICluster cluster)
 {
+    private const string Replicas = "transaction.state.log.replication.factor";
+    private const string MinInSync = "transaction.state.log.min.isr";
+    private const string LongestTransaction = "transaction.max.timeout.ms";
+    private const string LargestRequest = "socket.request.max.bytes";
+
     // A broker without a codec's jar answers with an unknown error, or not at all.
     private static readonly (string Codec, string Jar)[] Codecs =
         [(RecordWork.Uncompressed, ""), ("gzip", ""), ("snappy", "snappy-java"), ("lz4", "lz4-java"), ("zstd", "zstd-jni")];
@@ -14,34 +20,41 @@ internal sealed class BrokerAbilities(ICluster cluster)
     private readonly EffectiveSettings _settings = new(cluster);
     private readonly Dictionary<string, string> _jars = [];
 
-    /// <summary>Whether there are enough brokers for the topic of transactions.</summary>
-    public bool HasTransactions => cluster.Brokers.All(broker =>
-        Number(broker, "transaction.state.log.replication.factor") is var replicas
-        && replicas <= cluster.Brokers.Count()
-        && replicas >= Number(broker, "transaction.state.log.min.isr"));
+    /// <summary>Null if the brokers allow the round's transactions.</summary>
+    public string? WhyNoTransactions =>
+        Least(Replicas, 3) is var replicas && (replicas > cluster.Brokers.Count() || replicas < Least(MinInSync, 2))
+            ? $"the brokers can't meet {Replicas} and {MinInSync}"
+            : Least(LongestTransaction, long.MaxValue) < KafkaRound.TransactionTimeout.TotalMilliseconds
+                ? $"{LongestTransaction} is below {Durations.Seconds(KafkaRound.TransactionTimeout)}"
+                : null;
+
+    /// <summary>The clients' default, as far as the brokers allow it.</summary>
+    public int SessionMilliseconds =>
+        (int)Math.Max(
+            Least("group.min.session.timeout.ms", 0), Math.Min(45_000, Least("group.max.session.timeout.ms", int.MaxValue)));
 
     public bool KeepsOffsets => SampleRecords.KeepsOffsets(cluster, _settings);
 
-    /// <summary>Finds the codecs of all images so far, and tells the clients of the others.</summary>
-    public async Task<List<string>> CodecsAsync(IReadOnlyList<INode> running, params IReadOnlyList<WorkPart> clients)
+    /// <summary>Finds the codecs of all images so far, and whether large records fit. It tells the clients of the rest.</summary>
+    public async Task<List<string>> KindsOfRecordsAsync(IReadOnlyList<INode> running, params IReadOnlyList<WorkPart> clients)
     {
         foreach (var broker in running.Where(broker => !_jars.ContainsKey(broker.Software)))
         {
             _jars[broker.Software] = await ListJarsAsync(broker, clients[0].Token);
         }
 
-        List<string> usable = [];
-        foreach (var (codec, jar) in Codecs)
+        // A broker closes the connection of a larger request without an answer.
+        var tooLarge = Least(LargestRequest, long.MaxValue) < 1_000_000 ? $"{LargestRequest} is below 1 MB" : null;
+        var kinds = Codecs.Select(codec => (Name: codec.Codec, Obstacle: WhoLacks(codec.Jar)))
+            .Append((Name: RecordWork.LargeKey, Obstacle: tooLarge))
+            .ToList();
+        var skipped = from client in clients from kind in kinds where kind.Obstacle is not null select (client, kind);
+        foreach (var (client, kind) in skipped)
         {
-            var lacking = _jars.FirstOrDefault(image => !image.Value.Contains(jar, StringComparison.Ordinal)).Key;
-            usable.AddRange(lacking is null ? [codec] : []);
-            foreach (var client in lacking is null ? [] : clients)
-            {
-                (client with { Name = $"{codec} records" }).Skip($"{codec} records", $"the image of {lacking} lacks that codec");
-            }
+            (client with { Name = $"{kind.Name} records" }).Skip($"{kind.Name} records", kind.Obstacle!);
         }
 
-        return usable;
+        return [.. from kind in kinds where kind.Obstacle is null select kind.Name];
     }
 
     // The class path is a folder with a wildcard, or a file of Java's arguments.
@@ -54,6 +67,13 @@ internal sealed class BrokerAbilities(ICluster cluster)
         return Encoding.UTF8.GetString(output.ToArray());
     }
 
-    private int Number(INode broker, string name) =>
-        int.Parse(_settings.StatedFor(broker.Node, name) ?? cluster.KafkaSettings[name], CultureInfo.InvariantCulture);
+    private string? WhoLacks(string jar) =>
+        _jars.FirstOrDefault(image => !image.Value.Contains(jar, StringComparison.Ordinal)).Key is { } software
+            ? $"the image of {software} lacks that codec"
+            : null;
+
+    private long Least(string name, long fallback) => cluster.Brokers.Min(broker =>
+        (_settings.StatedFor(broker.Node, name) ?? cluster.KafkaSettings.GetValueOrDefault(name)) is { } value
+            ? long.Parse(value, CultureInfo.InvariantCulture)
+            : fallback);
 }

@@ -14,8 +14,7 @@ internal sealed class CoordinatedWork(KafkaRound round, WorkPart part)
     /// <summary>Commits and aborts transactions across all leaders.</summary>
     public void Transact(string id, string group)
     {
-        var config = new ProducerConfig { TransactionalId = id, TransactionTimeoutMs = (int)round.Timeout.TotalMilliseconds };
-        using var producer = round.Producer(config);
+        using var producer = round.Producer(new() { TransactionalId = id });
         using var member = round.Consumer(group);
         var isWritten = part.Order("the start of a transactional producer", () => producer.InitTransactions(round.Timeout))
             && part.Order("the commit of a transaction with offsets", () => Write("committed", round.Number))
@@ -52,7 +51,10 @@ internal sealed class CoordinatedWork(KafkaRound round, WorkPart part)
             && part.Order("the commit of a group's member", () => Commit(first, 0))
             && part.Ask("the partitions after a rebalance", () => Join(second, "[1, 1]", first, second))
             && part.Order("the commits after a rebalance", () => both.ForEach(member => Commit(member, round.Number)));
-        if (isShared && part.Order("the leaving of a group", () => both.ForEach(member => member.Close())))
+
+        // Also after an error. A member that stayed would meet the next round.
+        var hasLeft = part.Order("the leaving of a group", () => both.ForEach(member => member.Close()));
+        if (isShared && hasLeft)
         {
             part.Ask("the offsets of a group", () => round.DescribeOffsets(group, round.Number, KafkaRound.LastingPartitions));
         }

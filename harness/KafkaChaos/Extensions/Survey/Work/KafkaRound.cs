@@ -42,8 +42,12 @@ internal sealed record KafkaRound(
         ["message.timestamp.type"] = "CreateTime",
     };
 
-    /// <summary>Those that the images of all brokers have.</summary>
-    public IReadOnlyList<string> Codecs { get; init; } = [];
+    public static TimeSpan TransactionTimeout { get; } = TimeSpan.FromSeconds(30);
+
+    /// <summary>The codecs that the images of all brokers have, and large records if they fit into a request.</summary>
+    public IReadOnlyList<string> KindsOfRecords { get; init; } = [];
+
+    public required int SessionMilliseconds { get; init; }
 
     public required GroupOffsets Offsets { get; init; }
 
@@ -64,7 +68,9 @@ internal sealed record KafkaRound(
 
     public IProducer<string, string?> Producer(ProducerConfig config)
     {
-        (config.Acks, config.MaxInFlight, config.MessageTimeoutMs) = (Confluent.Kafka.Acks.All, 1, Milliseconds);
+        (config.Acks, config.MaxInFlight) = (Confluent.Kafka.Acks.All, 1);
+        config.TransactionTimeoutMs = config.TransactionalId is null ? null : (int)TransactionTimeout.TotalMilliseconds;
+        config.MessageTimeoutMs = config.TransactionTimeoutMs ?? Milliseconds;
         return new ProducerBuilder<string, string?>(config.To(Access)).SetLogHandler((_, _) => { }).Build();
     }
 
@@ -79,6 +85,7 @@ internal sealed record KafkaRound(
             AutoOffsetReset = AutoOffsetReset.Earliest,
             FetchWaitMaxMs = 50,
             HeartbeatIntervalMs = 100,
+            SessionTimeoutMs = SessionMilliseconds,
             SocketTimeoutMs = Milliseconds,
         };
         return new ConsumerBuilder<string, string?>(config.To(Access)).SetLogHandler((_, _) => { }).Build();

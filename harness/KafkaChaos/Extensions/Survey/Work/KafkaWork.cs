@@ -15,6 +15,8 @@ internal sealed class KafkaWork(ICluster cluster, Func<ClientLaunch, JavaWork> c
     private JavaWork? _java;
     private bool _hasLastingTopic;
 
+    private bool HasTransactions => _abilities.WhyNoTransactions is null;
+
     /// <param name="all">Gets the answers.</param>
     /// <param name="number">Of the round.</param>
     /// <param name="running">The brokers that run, by the time of their start.</param>
@@ -27,11 +29,11 @@ internal sealed class KafkaWork(ICluster cluster, Func<ClientLaunch, JavaWork> c
 
         var access = cluster.Access with { Bootstrap = string.Join(',', running.Select(broker => broker.Endpoint)) };
         using var admin = new AdminClientBuilder(new AdminClientConfig().To(access)).SetLogHandler((_, _) => { }).Build();
-        var codecs = await _abilities.CodecsAsync(running, own, java);
         using var committed = new GroupOffsets(access);
         var round = new KafkaRound(number, access, running, admin, all.Timeout)
         {
-            Codecs = codecs,
+            KindsOfRecords = await _abilities.KindsOfRecordsAsync(running, own, java),
+            SessionMilliseconds = _abilities.SessionMilliseconds,
             Migration = migration,
             Offsets = committed,
         };
@@ -48,19 +50,19 @@ internal sealed class KafkaWork(ICluster cluster, Func<ClientLaunch, JavaWork> c
 
     public ValueTask DisposeAsync() => _java?.DisposeAsync() ?? ValueTask.CompletedTask;
 
-    private static void SkipIfNone(int coordinators, string part, params IEnumerable<WorkPart> clients)
+    private static void SkipIfNone(int coordinators, string part, string? why, params IEnumerable<WorkPart> clients)
     {
         foreach (var client in clients.Where(_ => coordinators == 0))
         {
-            (client with { Name = part }).Skip(part, "no coordinator has enough replicas");
+            (client with { Name = part }).Skip(part, why ?? "no coordinator has enough replicas");
         }
     }
 
     private async Task WorkAsync(KafkaRound round, WorkPart own, WorkPart java, CoordinatorMap offsets, CoordinatorMap transactions)
     {
         var (ofOwn, ofJava) = (new WorkIds("librdkafka", offsets, transactions), new WorkIds("java", offsets, transactions));
-        SkipIfNone(ofOwn.Groups.Count, LibrdkafkaWork.Groups, own, java);
-        SkipIfNone(ofOwn.Writers.Count, LibrdkafkaWork.Transactions, own, java);
+        SkipIfNone(ofOwn.Groups.Count, LibrdkafkaWork.Groups, why: null, own, java);
+        SkipIfNone(ofOwn.Writers.Count, LibrdkafkaWork.Transactions, _abilities.WhyNoTransactions, own, java);
 
         // The first round has no earlier groups, so its own give the answer that later rounds must get.
         await (round.Number > 1 ? CheckLastingAsync() : Task.CompletedTask);
@@ -104,7 +106,7 @@ internal sealed class KafkaWork(ICluster cluster, Func<ClientLaunch, JavaWork> c
 
             found = (
                 CoordinatorMap.Find(round, part, InternalTopics.Offsets),
-                _abilities.HasTransactions ? CoordinatorMap.Find(round, part, InternalTopics.Transactions) : CoordinatorMap.None);
+                HasTransactions ? CoordinatorMap.Find(round, part, InternalTopics.Transactions) : CoordinatorMap.None);
         });
         return found;
     }
@@ -113,7 +115,7 @@ internal sealed class KafkaWork(ICluster cluster, Func<ClientLaunch, JavaWork> c
     private void CreateTopics(KafkaRound round, WorkPart part)
     {
         const string Name = KafkaRound.LastingTopic;
-        using var producer = _abilities.HasTransactions ? round.Producer(new() { TransactionalId = Name }) : null;
+        using var producer = HasTransactions ? round.Producer(new() { TransactionalId = Name }) : null;
         using var consumer = round.Consumer(Name);
         var replicas = (short)round.Brokers.Count;
         round.Create(part, new() { Name = Name, NumPartitions = KafkaRound.LastingPartitions, ReplicationFactor = replicas });
@@ -136,7 +138,9 @@ internal sealed class KafkaWork(ICluster cluster, Func<ClientLaunch, JavaWork> c
             ["bootstrap"] = [round.Access.Bootstrap],
             ["brokers"] = round.Brokers.Select(broker => $"{broker.Node.Id}"),
             ["leaders"] = round.Leaders.Select(broker => $"{broker.Node.Id}"),
-            ["codecs"] = round.Codecs,
+            ["records"] = round.KindsOfRecords,
+            ["session"] = [$"{round.SessionMilliseconds}"],
+            ["transactionTimeout"] = [$"{(int)KafkaRound.TransactionTimeout.TotalMilliseconds}"],
             ["lasting"] = [KafkaRound.LastingTopic],
             ["topics"] = [KafkaRound.LastingTopic, .. topics.Select(topic => topic.Name)],
             ["settings"] = KafkaRound.TopicSettings.Select(setting => $"{setting.Key}={setting.Value}"),

@@ -45,7 +45,7 @@ internal sealed class LastingGroups
         var served = _groups.Where(group => coordinators.Serves(group.Key)).ToList();
         if (served.Count == 0)
         {
-            part.Skip(Request, "no such group has a coordinator");
+            part.Skip(Request, "no earlier round left one");
         }
 
         foreach (var (group, (committed, _)) in served)

@@ -9,7 +9,7 @@ internal sealed class RecordWork(KafkaRound round, WorkPart part)
 {
     public const string Uncompressed = "uncompressed";
 
-    private const string LargeKey = "large";
+    public const string LargeKey = "large";
 
     private static string Large => field ??= string.Concat(Enumerable.Repeat("0123456789", 90_000));
 
@@ -38,7 +38,7 @@ internal sealed class RecordWork(KafkaRound round, WorkPart part)
 
     public void WriteAndRead()
     {
-        var written = round.Codecs.Append(LargeKey).Where(kind => part.Order($"a write of {kind} records", () => Write(kind))).ToList();
+        var written = round.KindsOfRecords.Where(kind => part.Order($"a write of {kind} records", () => Write(kind))).ToList();
 
         List<List<Message<string, string?>>> partitions = [];
         if (part.Order("a read to the end", ReadAll))

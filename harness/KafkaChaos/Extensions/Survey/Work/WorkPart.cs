@@ -123,7 +123,7 @@ internal sealed record WorkPart(ConcurrentQueue<WorkAnswer> Answers, string Clie
             or ErrorCode.UnsupportedForMessageFormat or ErrorCode.PolicyViolation or ErrorCode.TopicDeletionDisabled
             or ErrorCode.MsgSizeTooLarge or ErrorCode.RecordListTooLarge or ErrorCode.InvalidSessionTimeout
             or ErrorCode.TopicAuthorizationFailed or ErrorCode.GroupAuthorizationFailed or ErrorCode.ClusterAuthorizationFailed
-            or ErrorCode.TransactionalIdAuthorizationFailed => WorkOutcome.Refused,
+            or ErrorCode.TransactionalIdAuthorizationFailed or ErrorCode.GroupMaxSizeReached => WorkOutcome.Refused,
         _ => WorkOutcome.Failed,
     };
 }
