@@ -1,3 +1,4 @@
+using KafkaChaos.Checking;
 using KafkaChaos.Clusters;
 using KafkaChaos.Model;
 using KafkaChaos.Runs;
@@ -21,6 +22,28 @@ public sealed class TeamUpgradeTests : ClusterTest
             static { System.out.println(kafka.zk.KafkaZkClient.class); }
         }
         """;
+
+    [Test]
+    public async Task EverydayWork_ThatTheTeamsLimitsRuleOut_IsNotTestedAndPasses()
+    {
+        var cluster = new TeamCluster(
+            "group.max.size=1", "group.min.session.timeout.ms=3000", "group.max.session.timeout.ms=9000",
+            "socket.request.max.bytes=524288", "transaction.max.timeout.ms=8000", "delete.topic.enable=false",
+            "log.message.timestamp.type=LogAppendTime", "compression.type=gzip", "offsets.topic.num.partitions=1")
+        { IsKRaft = true };
+        using var tool = ToolProcess.Start(
+            "run", "upgrade", "--topology", Scenario(cluster.Imported()), "--to", "4.3.1", "--no-finalize",
+            "--only", "whole-way", "--runs", Runs);
+        await tool.ExitAsync();
+
+        var judgement = (await RecordedRun.ReadAsync(RunFolder, CancellationToken.None)).Judge();
+
+        var finding = judgement.Findings.Single(finding => finding.Property == EverydayWork.Property);
+        Assert.That(judgement.Verdict, Is.EqualTo(Verdict.Passed), tool.Output);
+        Assert.That(finding.Note, Does.Contain("transactions (transaction.max.timeout.ms is below 30 s)"));
+        Assert.That(finding.Note, Does.Contain("large records (socket.request.max.bytes is below 1 MB)"));
+        Assert.That(finding.Note, Does.Contain("the partitions after a rebalance").And.Contain("the deletion of a topic"));
+    }
 
     [Test]
     public async Task SmallSegments_AreNotReady_AndFailTheRehearsalWithTheNodesWords()
