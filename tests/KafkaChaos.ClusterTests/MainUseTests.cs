@@ -100,7 +100,8 @@ internal sealed class MainUseTests : ClusterTest
         Assert.That(mixed.Software.Values.Distinct(), Is.EquivalentTo((string[])["Kafka 3.9.2", "Kafka 4.3.1"]));
         Assert.That(answers["a committed read"], Has.Exactly(2).Items.And.All.EqualTo("[committed, last]"));
         Assert.That(answers["the offset of the highest timestamp"], Has.Exactly(2).Items.And.All.EqualTo("1"));
-        Assert.That(answers["a read of lz4 records"], Is.Not.Empty.And.All.EqualTo("[200 bytes, 0 bytes, a tombstone trace=id trace=null]"));
+        Assert.That(
+            answers["a read of lz4 records"], Is.Not.Empty.And.All.EqualTo("[200 bytes, 0 bytes, a tombstone trace=id trace=null]"));
         Assert.That(answers["the offsets of a group from before"].Single(), Is.EqualTo("as committed"));
         Assert.That(answers["the default quota of users from before"].Single(), Is.EqualTo("present"));
         Assert.That(answers["the moved replica"].Single(), Is.EqualTo("new leads [new], 1 in sync"));
