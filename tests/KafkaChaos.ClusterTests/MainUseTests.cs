@@ -14,7 +14,8 @@ internal sealed class MainUseTests : ClusterTest
 {
     private const string Kafka = "kafka: { version: 3.9.2, metadata: kraft, image: official }";
 
-    [Test]
+    // Its rounds of everyday work fill two cores. Beside another cluster, the run is overloaded and has to be repeated.
+    [Test, NonParallelizable]
     public async Task RunUpgrade_ToKafka4_TakesEveryNodeThereAndLosesNothing()
     {
         var layout = Write("payments.yaml", $$"""
