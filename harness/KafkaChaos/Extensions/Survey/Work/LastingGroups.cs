@@ -53,11 +53,14 @@ internal sealed class LastingGroups
             part.Ask(Request, () => round.DescribeOffsets(group, committed, KafkaRound.LastingPartitions));
         }
 
-        if (!_wasCompacted && served is [var (oldest, (_, rounds)), ..])
-        {
-            // A read that fails only means that nothing was seen.
-            (part with { Answers = [] }).Order(Compaction, () => _wasCompacted = IsCompacted(round, oldest, rounds, coordinators));
-        }
+        // Any group will do. The commits of one that no later round used can stay in the active segment, which is never
+        // compacted, so those with the most rounds come first.
+        var isAnyCompacted = () => served
+            .OrderByDescending(group => group.Value.Rounds)
+            .Any(group => IsCompacted(round, group.Key, group.Value.Rounds, coordinators));
+
+        // A read that fails only means that nothing was seen.
+        (part with { Answers = [] }).Order(Compaction, () => _wasCompacted = _wasCompacted || isAnyCompacted());
 
         part.Observe(Compaction, _wasCompacted);
     }
