@@ -21,17 +21,21 @@ internal sealed class BrokerAbilities(ICluster cluster)
     private readonly Dictionary<string, string> _jars = [];
 
     /// <summary>Null if the brokers allow the round's transactions.</summary>
-    public string? WhyNoTransactions =>
-        Least(Replicas, 3) is var replicas && (replicas > cluster.Brokers.Count() || replicas < Least(MinInSync, 2))
-            ? $"the brokers can't meet {Replicas} and {MinInSync}"
-            : Least(LongestTransaction, long.MaxValue) < KafkaRound.TransactionTimeout.TotalMilliseconds
-                ? $"{LongestTransaction} is below {Durations.Seconds(KafkaRound.TransactionTimeout)}"
-                : null;
+    public string? WhyNoTransactions => Values(Replicas, 3) switch
+    {
+        // Any broker may be the one that creates the topic.
+        var replicas when replicas.Max() > cluster.Brokers.Count() || replicas.Min() < Values(MinInSync, 2).Max() =>
+            $"the brokers can't meet {Replicas} and {MinInSync}",
+        _ when Values(LongestTransaction, long.MaxValue).Min() < KafkaRound.TransactionTimeout.TotalMilliseconds =>
+            $"{LongestTransaction} is below {Durations.Seconds(KafkaRound.TransactionTimeout)}",
+        _ => null,
+    };
 
     /// <summary>The clients' default, as far as the brokers allow it.</summary>
     public int SessionMilliseconds =>
         (int)Math.Max(
-            Least("group.min.session.timeout.ms", 0), Math.Min(45_000, Least("group.max.session.timeout.ms", int.MaxValue)));
+            Values("group.min.session.timeout.ms", 0).Max(),
+            Values("group.max.session.timeout.ms", int.MaxValue).Append(45_000).Min());
 
     public bool KeepsOffsets => SampleRecords.KeepsOffsets(cluster, _settings);
 
@@ -44,7 +48,7 @@ internal sealed class BrokerAbilities(ICluster cluster)
         }
 
         // A broker closes the connection of a larger request without an answer.
-        var tooLarge = Least(LargestRequest, long.MaxValue) < 1_000_000 ? $"{LargestRequest} is below 1 MB" : null;
+        var tooLarge = Values(LargestRequest, long.MaxValue).Min() < 1_000_000 ? $"{LargestRequest} is below 1 MB" : null;
         var kinds = Codecs.Select(codec => (Name: codec.Codec, Obstacle: WhoLacks(codec.Jar)))
             .Append((Name: RecordWork.LargeKey, Obstacle: tooLarge))
             .ToList();
@@ -72,7 +76,7 @@ internal sealed class BrokerAbilities(ICluster cluster)
             ? $"the image of {software} lacks that codec"
             : null;
 
-    private long Least(string name, long fallback) => cluster.Brokers.Min(broker =>
+    private IEnumerable<long> Values(string name, long fallback) => cluster.Brokers.Select(broker =>
         (_settings.StatedFor(broker.Node, name) ?? cluster.KafkaSettings.GetValueOrDefault(name)) is { } value
             ? long.Parse(value, CultureInfo.InvariantCulture)
             : fallback);
