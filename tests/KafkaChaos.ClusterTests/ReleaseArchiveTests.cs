@@ -8,7 +8,7 @@ namespace KafkaChaos.ClusterTests;
 
 /// <summary>What <c>.ci/release</c> builds, as somebody without .NET uses it.</summary>
 /// <remarks>The build would starve other tests' clusters.</remarks>
-[NonParallelizable]
+[NonParallelizable, OnlyWithAll]
 internal sealed class ReleaseArchiveTests : ClusterTest
 {
     private const string PowerLoss = "lose-power-of-one-of-two-sites";
@@ -62,7 +62,6 @@ internal sealed class ReleaseArchiveTests : ClusterTest
     }
 
     [Test]
-    [OnlyWithAll]
     public async Task Run_DockerOnAnotherMachine_NeedsNoSdk()
     {
         const string FromAnotherMachine = """
@@ -87,7 +86,6 @@ internal sealed class ReleaseArchiveTests : ClusterTest
 
     // No Mac runs it here. Apple's processors start only a program that has a signature.
     [Test]
-    [OnlyWithAll]
     public Task Archive_ForMacOS_IsSignedAndCarriesTheBuildForLinux() => Bash.RunAsync(
         Runs,
         """
