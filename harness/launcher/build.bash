@@ -80,11 +80,21 @@ quiet_dotnet() {
     DOTNET_GENERATE_ASPNET_CERTIFICATE=false DOTNET_CLI_USE_MSBUILD_SERVER=0 MSBUILDDISABLENODEREUSE=1 dotnet "$@"
 }
 
-# Analyzers and NuGet's audit take time and serve only developers, so only a strict build has them.
+# Analyzers and NuGet's audit take time and serve only developers, so only a strict build has them. Reference
+# assemblies cost an eighth of the compiler's time, and pay only in later builds.
 compile() {
-  local options=(-c Release -v:m)
+  local options=(-c Release -v:m -p:ProduceReferenceAssembly=false) attempt=$state/log/without-stand-in.log
   [ "${KAFKACHAOS_STRICT:-}" = true ] || options+=(-p:RunAnalyzers=false -p:NuGetAudit=false)
-  cd "$KAFKACHAOS_HOME" && with_compiler quiet_dotnet build "$1" "${options[@]}"
+  cd "$KAFKACHAOS_HOME" || return
+  # Only the tests, and a registry without ZooKeeperNetEx, need its stand-in, which takes seconds to pack.
+  if [ "$1" != $solution ] && [ ! -d "$state/stand-in" ]; then
+    with_compiler quiet_dotnet build "$1" "${options[@]}" -p:PackStandIn=false >"$attempt" 2>&1 && return
+    if ! grep -q 'error NU110.*ZooKeeperNetEx' "$attempt"; then
+      cat "$attempt"
+      return 1
+    fi
+  fi
+  with_compiler quiet_dotnet build "$1" "${options[@]}"
 }
 
 # One compiler serves all projects, under this checkout's name so that no other build uses it. It ends with the step (see attended), at

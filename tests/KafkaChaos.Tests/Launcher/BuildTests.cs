@@ -8,6 +8,9 @@ namespace KafkaChaos.Tests.Launcher;
 [SecondTier]
 internal sealed class BuildTests
 {
+    private const string Options = "-c Release -v:m -p:ProduceReferenceAssembly=false";
+    private const string NoStandIn = "-p:PackStandIn=false";
+
     private PlayedMachine _machine = null!;
 
     [SetUp]
@@ -95,7 +98,26 @@ internal sealed class BuildTests
 
         Assert.That(
             _machine.Calls.Where(call => call.StartsWith("dotnet build ", StringComparison.Ordinal)),
-            Is.EqualTo(["dotnet build harness/KafkaChaos.Tool -c Release -v:m -p:RunAnalyzers=false -p:NuGetAudit=false"]));
+            Is.EqualTo([$"dotnet build harness/KafkaChaos.Tool {Options} -p:RunAnalyzers=false -p:NuGetAudit=false {NoStandIn}"]));
+    }
+
+    [Test]
+    public async Task Command_WhereTheRegistryLacksZooKeeperNetEx_BuildsAgainWithTheStandIn()
+    {
+        _machine.Builds($"""
+            if ! [ -e "$machine/asked" ]; then
+              : >"$machine/asked"
+              echo 'a.csproj : error NU1101: Unable to find package ZooKeeperNetEx.'
+              exit 1
+            fi
+            {await File.ReadAllTextAsync(_machine.At("dotnet-build"))}
+            """);
+
+        var ended = await _machine.RunAsync("list");
+
+        var builds = _machine.Calls.Where(call => call.StartsWith("dotnet build ", StringComparison.Ordinal));
+        Assert.That((ended.Code, ended.Output), Is.EqualTo((0, "the tool ran\n")), ended.Errors);
+        Assert.That(builds.Select(call => call.EndsWith(NoStandIn, StringComparison.Ordinal)), Is.EqualTo([true, false]));
     }
 
     [Test]
@@ -105,7 +127,7 @@ internal sealed class BuildTests
         await PlayedMachine.EndAsync(
             _machine.Start("env", "KAFKACHAOS_STRICT=true", _machine.At("checkout/kafkachaos"), "test", "--fast"));
 
-        Assert.That(_machine.Calls, Has.One.EqualTo("dotnet build KafkaChaos.sln -c Release -v:m"));
+        Assert.That(_machine.Calls, Has.One.EqualTo($"dotnet build KafkaChaos.sln {Options}"));
     }
 
     private int Builds() => _machine.Calls.Count(call => call.StartsWith("dotnet build ", StringComparison.Ordinal));
