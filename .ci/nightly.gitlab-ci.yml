@@ -39,6 +39,8 @@ kafkachaos:
   cache:
     - { key: kafkachaos-downloads-$CI_NODE_INDEX, paths: [.kafkachaos-downloads], when: always }
     - { key: kafkachaos-tool, paths: [.kafkachaos-tool], when: always }
+    # The earlier nights tell which tests of a release are due.
+    - { key: kafkachaos-nights, paths: [runs/suite.json], policy: pull }
   script:
     # Docker's storage doesn't work on a container's own file system, and the folder of builds is a volume.
     - export KAFKACHAOS_DOCKER_DATA="$CI_BUILDS_DIR/kafkachaos-docker-$CI_PROJECT_ID-$CI_CONCURRENT_ID"
@@ -46,6 +48,7 @@ kafkachaos:
   artifacts:
     when: always
     paths: [runs]
+    exclude: [runs/suite.json]
 
 kafkachaos-report:
   extends: .kafkachaos

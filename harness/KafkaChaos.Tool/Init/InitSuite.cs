@@ -5,7 +5,8 @@ namespace KafkaChaos.Tool;
 /// <summary>The part of <c>init</c> that writes the batch file and the service's scenarios.</summary>
 internal static class InitSuite
 {
-    private const string RotationText = $"# Each night adds this many further built-in scenarios, in turn.\n{Rotation.Key}: 2\n";
+    private const string RotationText = "# Each night adds this many further built-in scenarios, in turn.\n"
+        + $"# The break-* scenarios take turns, too, once they have passed on your releases and images.\n{Rotation.Key}: 2\n";
 
     /// <param name="draft">Gets the files.</param>
     /// <param name="layout">The team's cluster; null if only a service is tested.</param>

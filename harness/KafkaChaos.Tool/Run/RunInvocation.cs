@@ -112,7 +112,7 @@ internal sealed class RunInvocation(ParseResult parsed, SharedRunOptions shared)
         if (plan.Shard is { } shard)
         {
             // A matrix may be wider than its suite. Whether the suite proved anything is for the merge to say.
-            code = plan.Order.Count == 0 ? ExitCode.Passed : code;
+            code = result.Runs.Planned == 0 ? ExitCode.Passed : code;
             shared.Result.Write(parsed, result, ShardFile.PathOf(shard, Options.Runs), code);
         }
         else if (plan.IsSpread)

@@ -133,6 +133,7 @@ internal sealed class Batch(BatchPlan plan, Func<BatchItem, int, CancellationTok
             {
                 Metrics = await MeasureAsync(result),
                 IsRotating = item.IsRotating,
+                Fingerprint = item.Fingerprint,
             };
             return outcome != BatchOutcome.Failed && WasCutShort(result) ? null : ended;
         }
@@ -172,7 +173,7 @@ internal sealed class Batch(BatchPlan plan, Func<BatchItem, int, CancellationTok
         // Those of the same time end in any order.
         var runs = _done.OrderBy(one => one.Run.Round).ToLookup(one => one.Name, one => one.Run);
         return new BatchResult(plan.Name, _started, time.GetUtcNow() - _started, [.. plan.Items.Select(item => new BatchEntry(item.Name, item.Skipped is { } why
-            ? [new BatchRun(1, BatchOutcome.Skipped, new RunSummary(why, null, null), TimeSpan.Zero, null)]
+            ? [new BatchRun(1, BatchOutcome.Skipped, new RunSummary(why, null, null), TimeSpan.Zero, null) { IsRotating = item.IsRotating }]
             : [.. runs[item.Name]]))], cancelled)
         {
             Runs = (_order.Count, _done.DistinctBy(one => (one.Name, one.Run.Round)).Count()),

@@ -29,6 +29,19 @@ internal sealed class BatchFolder(string runs, Action<string> say)
     /// <summary>The page of a rehearsal.</summary>
     public string PageOf(IRehearsal rehearsal) => Path.Combine(runs, $"{rehearsal.Name}.html");
 
+    /// <summary>The nights of a suite so far. A file that can't be read has none, and <see cref="Keep"/> tells of it.</summary>
+    public List<Night> NightsOf(string suite)
+    {
+        try
+        {
+            return NightFile.Read(Nights).Of(suite);
+        }
+        catch (Exception problem) when (problem is HistoryFormatException or IOException or UnauthorizedAccessException)
+        {
+            return [];
+        }
+    }
+
     /// <summary>Replaces what was kept of the batch. Called after each run, so that a machine that is taken away leaves what it did.</summary>
     /// <returns>The batch with what earlier nights add to it.</returns>
     public BatchResult Keep(BatchResult batch)

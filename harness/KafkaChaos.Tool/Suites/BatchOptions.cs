@@ -162,6 +162,7 @@ internal sealed class BatchOptions
         {
             Accepted = accepted.Count == 0 ? [] : DescribeAccepted(parsed, file!, variants),
             Shard = shard,
+            TakingTurns = file is { Rotating: > 0 } && Split(parsed.GetValue(_only)) is [] ? [.. variants.Where(ReleaseTurns.TakesTurns)] : [],
             // Runs beside each other would blur the times that a comparison shows.
             AtOnce = parsed.GetValue(_atOnce) ?? (isSpread ? 1 : Platforms.RunsAtOnce([.. fitting.Where(item => item.Skipped is null).Select(item => item.Read.Required.Topology)], isObserved)),
             IsSpread = isSpread,

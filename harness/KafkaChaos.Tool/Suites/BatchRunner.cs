@@ -28,6 +28,7 @@ internal static class BatchRunner
         }
 
         await Platforms.RequireAsync(options, token);
+        plan = await WithTurnsAsync(plan, options, token);
         spread?.Begin();
         var kept = (IReadOnlyList<NextStep>)[];
         var (isAlone, error) = (plan.AtOnce == 1, Console.Error);
@@ -99,6 +100,29 @@ internal static class BatchRunner
         // These files may be the last that the batch writes, and then its first passes must not stand for all of it.
         var whole = result.Outcome == BatchOutcome.Failed ? result : WithOpenRuns(plan, result);
         return result with { News = new BatchFolder(runs, Console.Error.WriteLine).Keep(whole).News };
+    }
+
+    private static Task<BatchPlan> WithTurnsAsync(BatchPlan plan, RunOptions options, CancellationToken token)
+    {
+        if (plan.TakingTurns.Count == 0)
+        {
+            return Task.FromResult(plan);
+        }
+
+        var nights = new BatchFolder(options.Runs, Console.Error.WriteLine).NightsOf(plan.Name);
+        var said = new HashSet<string>();
+        return new ReleaseTurns(nights, ImagesOfAsync, DateOnly.FromDateTime(DateTime.UtcNow)).ApplyAsync(plan);
+
+        Task<IReadOnlyList<string>> ImagesOfAsync(Scenario scenario) => Platforms.IdentifyImagesAsync(scenario, options.Home, Say, token);
+
+        // The scenarios have the same images.
+        void Say(string line)
+        {
+            if (said.Add(line))
+            {
+                Console.Error.WriteLine(SafeText.Line(line));
+            }
+        }
     }
 
     private static BatchResult WithOpenRuns(BatchPlan plan, BatchResult result)

@@ -96,6 +96,9 @@ internal sealed record ShardRun(
     /// <inheritdoc cref="BatchRun.IsRotating"/>
     public bool IsRotating { get; init; }
 
+    /// <inheritdoc cref="BatchRun.Fingerprint"/>
+    public string? Fingerprint { get; init; }
+
     public static ShardRun Of(string scenario, BatchRun run)
     {
         var (sentence, why, remedy) = run.Summary;
@@ -106,6 +109,7 @@ internal sealed record ShardRun(
             Timeline = run.Summary.Timeline,
             Metrics = run.Metrics,
             IsRotating = run.IsRotating,
+            Fingerprint = run.Fingerprint,
         };
     }
 
@@ -114,6 +118,6 @@ internal sealed record ShardRun(
         var folder = Folder is null ? null : Path.Combine(parentFolder, Path.GetFileName(Folder));
         var judgement = Judgement is null ? null : Judgement with { Folder = folder };
         var summary = new RunSummary(Sentence, Why, Remedy) { Check = Check, Timeline = Timeline ?? [] };
-        return new(Round, Outcome, summary, Took, judgement) { Metrics = Metrics, IsRotating = IsRotating };
+        return new(Round, Outcome, summary, Took, judgement) { Metrics = Metrics, IsRotating = IsRotating, Fingerprint = Fingerprint };
     }
 }

@@ -40,6 +40,17 @@ internal static class Platforms
         }
     }
 
+    /// <summary>Gets the images of a scenario, and returns for each a text that changes with its content.</summary>
+    /// <exception cref="EnvironmentException">One can't be had.</exception>
+    public static Task<IReadOnlyList<string>> IdentifyImagesAsync(
+        Scenario scenario, string? home, Action<string> say, CancellationToken token) =>
+        EngineFailure.ReportAsync<IReadOnlyList<string>>(async () =>
+        {
+            using var engine = await DockerEngine.ConnectAsync(token);
+            var images = await ImageSource.GetAllAsync(engine, scenario, home, say, token);
+            return await Task.WhenAll(images.Select(image => ImageSource.IdentifyAsync(engine, image.Key, image.Value, token)));
+        });
+
     /// <summary>Finds out which steps this machine certainly can't take.</summary>
     /// <returns>A function that says what is missing for a step and what brings it, or null if nothing is.</returns>
     /// <exception cref="EnvironmentException">There is none that a run could use.</exception>

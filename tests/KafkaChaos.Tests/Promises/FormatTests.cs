@@ -46,6 +46,7 @@ public sealed class FormatTests
     [TestCase("format-25")]
     [TestCase("format-26")]
     [TestCase("format-27")]
+    [TestCase("format-28")]
     public async Task Run_OfAnEarlierFormat_KeepsTheVerdictOfEveryFinding(string name)
     {
         var folder = Path.Combine(FirstVersion.Folder, "..", name);

@@ -62,7 +62,7 @@ public sealed class VerdictFileTests
         Assert.That(await File.ReadAllTextAsync(_path), Is.EqualTo(
             """
             {
-              "format": 28,
+              "format": 29,
               "verdict": "passed",
               "run": "0123456789ab",
               "scenario": "sample",

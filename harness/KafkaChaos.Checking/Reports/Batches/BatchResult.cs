@@ -15,6 +15,9 @@ internal sealed record BatchRun(int Round, BatchOutcome Outcome, RunSummary Summ
 
     /// <summary>Whether its scenario runs only in some nights, by the suite's rotation.</summary>
     public bool IsRotating { get; init; }
+
+    /// <summary>Of the software that a test of a release ran on. With the same, later nights may skip it. Otherwise null.</summary>
+    public string? Fingerprint { get; init; }
 }
 
 /// <summary>One scenario of a batch with all of its runs.</summary>
@@ -26,6 +29,9 @@ internal sealed record BatchEntry(string Name, IReadOnlyList<BatchRun> Runs)
     public BatchRun? Decisive => Runs.GroupBy(run => run.Round).Select(round => round.Last()).MaxBy(run => run.Outcome);
 
     public BatchOutcome Outcome => Decisive?.Outcome ?? BatchOutcome.NotRun;
+
+    /// <summary>Whether it is skipped for good, and not only until its turn.</summary>
+    public bool DoesNotApply => Decisive is { Outcome: BatchOutcome.Skipped, IsRotating: false };
 
     /// <summary>The page of the run that decides; null where there is none.</summary>
     public string? Report => Decisive?.Judgement?.Folder is { } folder ? RunFiles.In(folder).Report : null;
@@ -82,11 +88,11 @@ internal sealed record BatchResult(string Name, DateTimeOffset Started, TimeSpan
     public IEnumerable<BatchEntry> WorstFirst => Entries.OrderByDescending(entry => entry.Outcome);
 
     /// <summary>Those that a summary lists, the worst first. Beside others, several that were skipped are only counted.</summary>
-    public IEnumerable<BatchEntry> Listed => WorstFirst.Where(entry => SkippedLine is null || entry.Outcome != BatchOutcome.Skipped);
+    public IEnumerable<BatchEntry> Listed => WorstFirst.Where(entry => SkippedLine is null || !entry.DoesNotApply);
 
     /// <summary>Stands for the entries that aren't listed; null if all are.</summary>
     public string? SkippedLine =>
-        Entries.Count(entry => entry.Outcome == BatchOutcome.Skipped) is > 1 and var skipped && skipped < Entries.Count
+        Entries.Count(entry => entry.DoesNotApply) is > 1 and var skipped && skipped < Entries.Count
             ? $"{skipped} scenarios don't apply here, or repeat another. junit.xml has each reason, and `validate` tells them before a run."
             : null;
 

@@ -11,7 +11,7 @@ namespace KafkaChaos.Histories;
 internal static class HistoryFormat
 {
     /// <summary>What this version writes.</summary>
-    public const int Version = 28;
+    public const int Version = 29;
 
     private static readonly FrozenDictionary<Type, string> Names = typeof(HistoryEvent).GetCustomAttributes<JsonDerivedTypeAttribute>()
         .ToFrozenDictionary(type => type.DerivedType, type => (string)type.TypeDiscriminator!);

@@ -42,7 +42,9 @@ internal sealed class BatchFileReader : SectionReader<BatchFile>
         "For scenarios by name, the longest time for which a producer may get no acknowledgement from a partition.");
 
     private static readonly Field<int> Rotating = new(
-        Rotation.Key, Units.Count(0, 100), "How many further built-in scenarios each night runs, in turn.");
+        Rotation.Key,
+        Units.Count(0, 100),
+        "How many further built-in scenarios each night runs, in turn. Above 0, the built-in tests of a release take turns, too.");
 
     private static readonly Field<IReadOnlyList<AcceptedLine>> Accepted = new(
         AcceptedHarmsReader.Key,

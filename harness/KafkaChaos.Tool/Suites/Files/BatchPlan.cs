@@ -21,6 +21,12 @@ internal sealed record BatchItem(string Name, ReadResult Read)
     /// <summary>Whether it runs only when it has its turn in the <see cref="Rotation"/>, or is chosen by its name.</summary>
     public bool IsRotating { get; init; }
 
+    /// <summary>Changes with all that a test of a release depends on; null unless it has <see cref="Tool.ReleaseTurns"/>.</summary>
+    public string? Fingerprint { get; init; }
+
+    /// <summary>Its files without their secrets, because a short password could be guessed from a hash.</summary>
+    public IEnumerable<string> HiddenTexts => new[] { Name, Read.Text, Read.TopologyFile?.Text ?? "" }.Select(Read.Secrets.Hide);
+
     /// <summary>What the batch file allows it; see <see cref="PauseLimits"/>.</summary>
     public Placed<TimeSpan>? PauseLimit { get; init; }
 
@@ -76,6 +82,9 @@ internal sealed record BatchPlan(string Name, IReadOnlyList<BatchItem> Items)
 
     /// <summary>The part of a suite that the items are; null if they are all of it.</summary>
     public Shard? Shard { get; init; }
+
+    /// <summary>The tests of a release that need not run every night, also those of other shards.</summary>
+    public IReadOnlyList<BatchItem> TakingTurns { get; init; } = [];
 
     /// <summary>How often each scenario is run.</summary>
     public int Rounds { get; init; } = 1;

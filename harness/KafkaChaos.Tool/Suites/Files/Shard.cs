@@ -58,10 +58,7 @@ internal sealed record Shard(int Number, int Count, string Fingerprint, IReadOnl
 
     private static string FingerprintOf(IReadOnlyList<BatchItem> suite)
     {
-        // A short password could be guessed from a hash.
-        var inputs = suite.SelectMany(
-            item => new[] { item.Name, item.Read.Text, item.Read.TopologyFile?.Text }, (item, text) => item.Read.Secrets.Hide(text ?? ""));
-        var text = string.Join('\0', inputs.Prepend(RunEnvironment.ToolVersion));
+        var text = string.Join('\0', suite.SelectMany(item => item.HiddenTexts).Prepend(RunEnvironment.ToolVersion));
         return Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
     }
 }

@@ -23,6 +23,9 @@ internal sealed record NightRun(string Name, BatchOutcome Outcome, TimeSpan Took
 
     /// <inheritdoc cref="BatchRun.IsRotating"/>
     public bool IsRotating { get; init; }
+
+    /// <inheritdoc cref="BatchRun.Fingerprint"/>
+    public string? Fingerprint { get; init; }
 }
 
 /// <summary>What one batch came to.</summary>
@@ -61,6 +64,7 @@ internal sealed record Night(string Suite, DateTimeOffset Started, IReadOnlyList
             Remark = entry.Remark,
             Metrics = [.. entry.Runs.Select(run => run.Metrics).OfType<RunMetrics>()],
             IsRotating = entry.Runs.Any(run => run.IsRotating),
+            Fingerprint = entry.Decisive?.Fingerprint,
         };
     }
 }

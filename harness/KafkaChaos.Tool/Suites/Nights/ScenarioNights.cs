@@ -30,8 +30,11 @@ internal sealed record ScenarioNights(string Name, IReadOnlyList<NightRun?> Runs
 
     public int Troubles => Runs.Count(run => run is { Outcome: >= BatchOutcome.Inconclusive });
 
-    /// <summary>The index of the last night before this one in which it had its turn; null if there is none.</summary>
-    public int? RanBefore => (this with { Runs = [.. Runs.SkipLast(1)] }).LastNightWith(outcome => outcome > BatchOutcome.Skipped);
+    /// <summary>The index of the last night in which it had its turn; null if there is none.</summary>
+    public int? LastDue => LastNightWith(outcome => outcome > BatchOutcome.Skipped);
+
+    /// <summary>The same before this night.</summary>
+    public int? RanBefore => (this with { Runs = [.. Runs.SkipLast(1)] }).LastDue;
 
     /// <summary>How many of its last turns came to the same as last night's.</summary>
     public int NightsInARow => Runs.Reverse()

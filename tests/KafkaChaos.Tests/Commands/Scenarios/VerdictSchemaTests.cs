@@ -31,7 +31,7 @@ public sealed class VerdictSchemaTests
 
     [TestCase("\"verdict\": \"passed\"", "\"verdict\": \"perhaps\"")]
     [TestCase("\"statement\"", "\"sentence\"")]
-    [TestCase("\"format\": 28", "\"format\": \"28\"")]
+    [TestCase("\"format\": 29", "\"format\": \"29\"")]
     public async Task AnotherFileDoesNot(string right, string wrong)
     {
         var text = VerdictFile.Of([new Story().Judge()]);

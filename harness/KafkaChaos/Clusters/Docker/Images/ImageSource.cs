@@ -74,6 +74,26 @@ internal sealed class ImageSource(DockerEngine engine, string? home, Action<stri
         return images.Concat(await GetAllAsync(engine, plain, ofClients, home, say, token)).ToDictionary();
     }
 
+    /// <summary>A text that changes with an image's content, even under the same tag.</summary>
+    /// <remarks>An image that we build gets a new id on each machine, so what it is made of stands for it.</remarks>
+    internal static async Task<string> IdentifyAsync(DockerEngine engine, Release release, NodeImage image, CancellationToken token)
+    {
+        // A team's image may have inherited the label.
+        if (image.Id is { } id)
+        {
+            return id;
+        }
+
+        if (image.Reference == NodeImage.OfArchive(release.Kind, release.QualifiedVersion).Reference)
+        {
+            return image.Reference;
+        }
+
+        var found = await engine.Client.Images.InspectImageAsync(image.Reference, token);
+        var isBuilt = image.Reference == NodeImage.Built(release.Kind, release.QualifiedVersion).Reference;
+        return isBuilt && found.Config?.Labels?.TryGetValue("kafkachaos.content", out var content) == true ? content : found.ID;
+    }
+
     /// <param name="kind">Of which nodes.</param>
     /// <param name="version">As the topology asks for it.</param>
     /// <param name="flavour">An official image is only pulled, a built one only built; none is ever taken for the other.</param>
