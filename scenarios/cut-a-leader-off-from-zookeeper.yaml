@@ -6,5 +6,4 @@ topology: three-zones
 load: { rate: 60/s }
 steps:
   - { after: 5s, as: cut, isolate: { leader-of: orders/0, from: zookeeper } }
-  # Longer than its session.
-  - { after: 15s, heal: { same-as: cut } }
+  - { when: writes-as-predicted, within: 60s, heal: { same-as: cut } }

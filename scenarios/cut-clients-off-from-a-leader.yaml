@@ -6,5 +6,5 @@ topology: { zookeeper: three-zones, kraft: three-zones-kraft }
 load: { rate: 60/s }
 steps:
   - { after: 5s, as: cut, isolate: { leader-of: orders/0, from: clients } }
-  - { after: 12s, heal: { same-as: cut } }
+  - { when: writes-as-predicted, within: 60s, heal: { same-as: cut } }
 expect: { may-stop: { topics: "*", layouts: "*" } }

@@ -20,5 +20,6 @@ steps:
   # Afterward, the controller is at one end of the link.
   - { after: 1s, restart: { node: kafka-c-1 } }
   - { when: full-in-sync, within: 60s, as: cut, isolate: { zone: a, from: { zone: b } } }
+  # Whether writing stops depends on who leads, so no condition could end this. It outlasts the sessions.
   - { after: 20s, heal: { same-as: cut } }
 expect: { may-stop: { topics: [orders] } }

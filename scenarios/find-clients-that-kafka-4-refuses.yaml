@@ -11,4 +11,5 @@ load:
     old: { topic: orders, rate: 30/s, idempotence: false, settings: { api.version.request: false, broker.version.fallback: 0.9.0 } }
 
 steps:
+  # The brokers need some time to count the requests of each client.
   - { after: 10s, restart: { node: combined-b-1 } }

@@ -4,6 +4,6 @@ tags: [zone]
 topology: { zookeeper: three-zones, kraft: three-zones-kraft }
 load: { rate: 60/s, acks: all, idempotence: true, record: 100B }
 steps:
-  # Longer than a session: the frozen broker is taken for dead, and wakes up as a controller that is none any more.
+  # The frozen broker is taken for dead, and wakes up as a controller that is none any more.
   - { after: 5s, as: hang, pause: { zone-of: { role: controller } }, skew-at-most: 1s }
-  - { after: 25s, resume: { same-as: hang } }
+  - { when: writes-as-predicted, within: 60s, resume: { same-as: hang } }

@@ -7,4 +7,4 @@ topology:
   zookeeper: { version: 3.9.4, settings: { tickTime: 500 } }
 steps:
   - { after: 3s, as: hang, pause: { role: zookeeper-leader } }
-  - { after: 16s, resume: { same-as: hang } }
+  - { when: writes-as-predicted, within: 60s, resume: { same-as: hang } }

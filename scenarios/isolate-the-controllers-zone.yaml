@@ -11,5 +11,4 @@ load:
 
 steps:
   - { after: 5s, as: cut, isolate: { zone-of: { role: controller }, from: all } }
-  # Longer than a session, so that the others notice.
-  - { after: 20s, heal: { same-as: cut } }
+  - { when: writes-as-predicted, within: 60s, heal: { same-as: cut } }

@@ -7,5 +7,4 @@ topology:
   zookeeper: { version: 3.9.4, settings: { tickTime: 500 } }
 steps:
   - { after: 3s, as: cut, isolate: { role: zookeeper-leader, from: all } }
-  # TCP sends the lost votes again about 16 s after the cut, and then not before 29 s.
-  - { after: 14s, heal: { same-as: cut } }
+  - { when: writes-as-predicted, within: 60s, heal: { same-as: cut } }

@@ -8,6 +8,7 @@ topology:
 locks: { sessions: 3 }
 steps:
   - { after: 3s, as: crash, kill: { role: zookeeper-leader } }
+  # The clients need time to pass the lock on under each new leader.
   - { after: 8s, start: { same-as: crash } }
   - { when: quorum-whole, within: 60s, as: frozen, pause: { role: zookeeper-leader } }
   - { after: 16s, resume: { same-as: frozen } }

@@ -38,4 +38,4 @@ load: { rate: 60/s }
 
 steps:
   - { when: { acknowledged: 300 }, within: 1m, as: outage, kill: { random: zone } }
-  - { after: 20s, start: { same-as: outage } }
+  - { when: writes-as-predicted, within: 60s, start: { same-as: outage } }

@@ -6,7 +6,7 @@ topology: { zookeeper: two-sites-and-a-spare-broker, kraft: two-sites-and-a-spar
 load: { rate: 60/s, settings: { max.in.flight: 1 } }
 steps:
   - { after: 5s, power-off: { site: east } }
-  - { after: 15s, rebuild-quorum: { site: west } }
+  - { when: writes-as-predicted, within: 60s, rebuild-quorum: { site: west } }
   - { when: writes-succeed, within: 90s, add-broker: { zone: d } }
   - { when: writes-succeed, within: 60s, remove-broker: { site: east } }
 expect:

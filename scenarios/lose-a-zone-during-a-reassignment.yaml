@@ -5,6 +5,7 @@ tags: [members, zone]
 topology: { zookeeper: three-zones-and-two-spare, kraft: three-zones-and-two-spare-kraft }
 load: { rate: 60/s, record: 16KB, settings: { max.in.flight: 1 } }
 steps:
+  # The load writes the data that the reassignment has to copy.
   - { after: 15s, add-broker: { zone: d } }
   - { when: full-in-sync, within: 60s, reassign: { zone: [a, b, d], throttle: 10KB/s, wait: nothing } }
   - { after: 1s, as: outage, kill: { zone: a } }

@@ -15,7 +15,7 @@ load:
     archive: {}
 steps:
   - { after: 5s, as: outage, kill: { zone-of: { role: quorum-leader } } }
-  - { after: 25s, start: { same-as: outage } }
+  - { when: writes-as-predicted, within: 60s, start: { same-as: outage } }
 # Only the tracker's records may be lost, those that no follower had when their leader died. A follower counts as in sync
 # until it was not caught up for replica.lag.time.max.ms: of a third of 50/s those of 30 s.
 expect: { producer: { lost: { at-most: 500 } } }

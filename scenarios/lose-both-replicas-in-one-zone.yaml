@@ -7,5 +7,6 @@ topology: { zookeeper: replicas-in-one-zone, kraft: replicas-in-one-zone-kraft }
 load: { rate: 20/s, settings: { max.in.flight: 1 } }
 steps:
   - { after: 5s, as: outage, kill: { zone-of: { leader-of: orders/0 } } }
+  # The length of the outage is what this expects.
   - { after: 12s, start: { same-as: outage } }
 expect: { producer: { unavailable-at-least: 12s } }

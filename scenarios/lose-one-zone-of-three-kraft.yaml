@@ -22,5 +22,5 @@ load: { rate: 60/s, acks: all, idempotence: true, record: 100B, consumers: 1 }
 
 steps:
   # Which node is the active controller is looked up when the step is due.
-  - { after: 5s, as: outage, kill: { zone-of: { role: controller } } }
-  - { after: 20s, start: { same-as: outage } }
+  - { after: 2s, as: outage, kill: { zone-of: { role: controller } } }
+  - { when: writes-as-predicted, within: 60s, start: { same-as: outage } }

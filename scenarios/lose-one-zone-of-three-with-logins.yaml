@@ -8,4 +8,4 @@ load:
   consumers: { readers: { group: g1 } }
 steps:
   - { after: 5s, as: outage, kill: { zone-of: { role: quorum-leader } } }
-  - { after: 20s, start: { same-as: outage } }
+  - { when: writes-as-predicted, within: 60s, start: { same-as: outage } }

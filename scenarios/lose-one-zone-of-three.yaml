@@ -30,8 +30,9 @@ load: { rate: 60/s, acks: all, idempotence: true, record: 100B, consumers: 1 }
 
 steps:
   # Which node leads is looked up when the step is due; every node of its zone is killed at once.
-  - { after: 5s, as: outage, kill: { zone-of: { role: zookeeper-leader } } }
-  - { after: 20s, start: { same-as: outage } }
+  - { after: 2s, as: outage, kill: { zone-of: { role: zookeeper-leader } } }
+  # The zone comes back as soon as every client has carried on without it.
+  - { when: writes-as-predicted, within: 60s, start: { same-as: outage } }
 
 # There is no expect: here. Expected is then what the planner predicts from the topology alone (the quorum
 # survives, every partition finds a new leader, no acknowledged record is lost, none twice, none out of order),

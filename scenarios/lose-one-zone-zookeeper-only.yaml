@@ -13,6 +13,6 @@ topology:
 
 steps:
   - { after: 5s, as: outage, kill: { zone-of: { role: zookeeper-leader } } }
-  - { after: 10s, start: { same-as: outage } }
+  - { when: writes-as-predicted, within: 60s, start: { same-as: outage } }
 
 # There is no expect: here. Two of three voters are a majority, so the planner predicts that the quorum survives.

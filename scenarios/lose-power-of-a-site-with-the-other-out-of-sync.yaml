@@ -10,11 +10,11 @@ load: { rate: 40/s, acks: all, idempotence: false, record: 100B }
 
 steps:
   - { after: 5s, as: cut, isolate: { node: kafka-c-1, from: all } }
-  # Beyond its session, so that it has left the ISRs. No minute of load, as in the other two: this one need not show
+  # Writes go on once it has left the ISRs. No minute of load, as in the other two: this one need not show
   # that what is older was written back.
-  - { after: 20s, as: outage, power-off: { site: east } }
+  - { when: writes-as-predicted, within: 60s, as: outage, power-off: { site: east } }
   # One zone after the other: brokers that are both back before there is a controller keep their leaders without an election.
-  - { after: 15s, power-on: { zone: a } }
+  - { when: writes-as-predicted, within: 60s, power-on: { zone: a } }
   - { after: 0s, power-on: { zone: b } }
   - { after: 1s, heal: { same-as: cut } }
 

@@ -13,8 +13,7 @@ topology:
   zookeeper: { version: 3.9.4, settings: { tickTime: 500 } }
 steps:
   - { after: 5s, as: outage, power-off: { site: [east, west] } }
-  # Longer than a quorum that survived may take to elect: then it is seen that there is none.
-  - { after: 16s, power-on: { same-as: outage } }
+  - { when: writes-as-predicted, within: 60s, power-on: { same-as: outage } }
 
 # There is no expect: here. The planner predicts that the quorum is lost; that no acknowledged znode may be missing afterwards is asked of every run.
 expect: { may-stop: { quorum: true, layouts: "*" } }

@@ -11,8 +11,7 @@ load: { rate: 80/s, acks: all, idempotence: false, record: 100B }
 steps:
   # Only what was acknowledged before the failure is at risk. The kernel has written none of it back yet.
   - { after: 5s, as: outage, power-off: { site: east } }
-  # The outage outlasts an election and a broker's session.
-  - { after: 20s, power-on: { same-as: outage } }
+  - { when: writes-as-predicted, within: 60s, power-on: { same-as: outage } }
 
 # The replica that is left keeps the records, but acks=all needs both.
 expect: { may-stop: { topics: [orders] } }

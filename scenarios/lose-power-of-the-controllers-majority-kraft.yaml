@@ -20,5 +20,5 @@ load: { rate: 30/s, acks: all, idempotence: true, record: 100B }
 
 steps:
   - { after: 5s, as: outage, power-off: { site: east } }
-  - { after: 20s, power-on: { same-as: outage } }
+  - { when: writes-as-predicted, within: 60s, power-on: { same-as: outage } }
 expect: { may-stop: { quorum: true, topics: [orders] } }

@@ -14,7 +14,7 @@ steps:
   # 60 s leaves something on the disks and something not. What yours does stands in the verdict.
   - { after: 60s, as: outage, power-off: { site: east } }
   # One zone after the other: brokers that are both back before there is a controller keep their leaders without an election.
-  - { after: 20s, power-on: { zone: a } }
+  - { when: writes-as-predicted, within: 60s, power-on: { zone: a } }
   - { after: 0s, power-on: { zone: b } }
 
 # The scenario asks for the loss: one without it would show that the power was not really gone.

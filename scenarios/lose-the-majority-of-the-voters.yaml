@@ -6,5 +6,5 @@ topology: { zookeeper: voters-in-two-zones, kraft: voters-in-two-zones-kraft }
 load: { rate: 40/s }
 steps:
   - { after: 3s, as: outage, kill: { zone: a } }
-  - { after: 16s, start: { same-as: outage } }
+  - { when: writes-as-predicted, within: 60s, start: { same-as: outage } }
 expect: { quorum: lost }

@@ -12,5 +12,5 @@ load:
     readers: { topic: clicks, group: readers }
 steps:
   - { after: 5s, as: outage, kill: { node: [kafka-a-1, kafka-b-1] } }
-  - { after: 30s, start: { same-as: outage } }
+  - { when: writes-as-predicted, within: 60s, start: { same-as: outage } }
 expect: { may-stop: { topics: [orders], consumers: [readers] } }

@@ -8,6 +8,7 @@ steps:
   - { after: 5s, make-dynamic: {} }
   - { when: full-in-sync, within: 60s, as: outage, kill: { node: controller-c-1 } }
   - { when: writes-succeed, within: 60s, remove-voter: { node: controller-b-1 } }
+  # The time shows that no leader is elected without the dead voter.
   - { after: 15s, start: { same-as: outage } }
 expect:
   quorum: lost

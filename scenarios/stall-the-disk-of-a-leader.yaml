@@ -7,5 +7,6 @@ topology: three-zones
 load: { rate: 60/s }
 steps:
   - { after: 5s, as: stall, stall-disk: { leader-of: orders/0 } }
+  # The time shows that nobody replaces the leader, although several sessions pass.
   - { after: 25s, release-disk: { same-as: stall } }
 expect: { producer: { unavailable-at-least: 20s } }

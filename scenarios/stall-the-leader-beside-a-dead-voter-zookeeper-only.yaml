@@ -9,6 +9,7 @@ steps:
   # Whoever leads at first is the dead voter, so that the next leader is surely another one.
   - { after: 3s, as: crash, kill: { role: zookeeper-leader } }
   - { after: 8s, as: stall, stall-disk: { role: zookeeper-leader } }
+  # The time shows that no election comes.
   - { after: 15s, release-disk: { same-as: stall } }
   - { after: 3s, start: { same-as: crash } }
 expect: { quorum: lost }

@@ -11,5 +11,6 @@ topology:
 load: { rate: 50/s, record: 10000B }
 steps:
   - { after: 2s, as: stall, stall-disk: { node: kafka-a-1, blocks: syncs } }
+  # The stall must outlast the limit below.
   - { after: 12s, release-disk: { same-as: stall } }
 expect: { producer: { unavailable-at-most: 4s } }

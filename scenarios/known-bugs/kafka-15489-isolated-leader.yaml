@@ -13,5 +13,6 @@ topology:
 load: { rate: 10/s, acks: all }
 steps:
   - { after: 3s, as: cut, isolate: { role: controller, from: peers } }
+  # The time shows for how long the old leader claims its role.
   - { after: 20s, heal: { same-as: cut } }
 expect: { stale-leader-at-most: 5s }

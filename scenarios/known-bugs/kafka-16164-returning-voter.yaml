@@ -13,6 +13,7 @@ topology:
 load: { rate: 10/s, acks: all }
 steps:
   - { after: 3s, as: cut, isolate: { role: controller, from: peers } }
+  # The isolated voter needs time to raise its epoch.
   - { after: 20s, heal: { same-as: cut } }
 # One election replaces the leader that is isolated. A second one is needless.
 expect: { elections-at-most: 1 }

@@ -74,7 +74,8 @@ public sealed class NegativeControlTests : ClusterTest
     public async Task AnEnsembleThatDoesNotSyncItsLogLosesZnodesWhenAllOfItLosesPower()
     {
         var text = await File.ReadAllTextAsync(Path.Combine(ToolProcess.Home, "scenarios", "lose-power-of-every-voter-zookeeper-only.yaml"));
-        var unsynced = text.Replace("tickTime: 500", "tickTime: 500, forceSync: no", StringComparison.Ordinal).Replace("after: 16s", "after: 2s", StringComparison.Ordinal);
+        var unsynced = text.Replace("tickTime: 500", "tickTime: 500, forceSync: no", StringComparison.Ordinal)
+            .Replace("when: writes-as-predicted, within: 60s", "after: 2s", StringComparison.Ordinal);
         var (code, output) = await RunAsync(Scenario(unsynced));
         var verdict = await VerdictFile.ReadAsync(Path.Combine(RunFolder, "verdict.json"), CancellationToken.None);
         var lost = verdict.Findings.Where(finding => finding.Property == "znode-loss").ToList();

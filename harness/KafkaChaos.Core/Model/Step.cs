@@ -22,7 +22,7 @@ public abstract record Condition
     /// <summary>Every partition and the quorum took a write since the last fault or undo.</summary>
     internal sealed record WritesSucceed : Condition;
 
-    /// <summary>Writes succeed, except those that the plan rules out and that have had the time of a failover.</summary>
+    /// <summary>Every client has carried on, except those that the plan rules out and that have had the time of a failover.</summary>
     internal sealed record WritesAsPredicted : Condition;
 
     /// <summary>So many records were acknowledged since the load began.</summary>

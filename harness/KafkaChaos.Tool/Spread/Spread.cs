@@ -98,7 +98,7 @@ internal static class Spread
             let failover = KeepsWriting(loss) ? waits.Limit(SlowFailover) : (TimeSpan?)null
             let mayStop = PredictedOutages(loss)
             let named = item with { Name = $"{layout.Name} without {site}", Layout = layout, Arguments = [] }
-            select BatchVariants.Fit(named, SiteLoss.On(item.Read, layout, site, losesRecords, mayStop, waits.Outage, failover));
+            select BatchVariants.Fit(named, SiteLoss.On(item.Read, layout, site, losesRecords, mayStop, waits, failover));
     }
 
     // The run is there to show these outages. Without a quorum, nobody replaces a lost leader of any topic.

@@ -15,8 +15,8 @@ internal sealed class Conditions(ICluster cluster, Readiness readiness, ClusterS
     private readonly WriteWatch _writes = new(
         load, cluster.Topology with { Topics = [.. cluster.Topology.Topics.Where(topic => !topic.IsTwin)] }, canWrite);
 
-    /// <summary>Whether the run has shown the outage that the plan predicts for its open faults.</summary>
-    public Func<bool> IsOutageMeasured { get; init; } = () => false;
+    /// <summary>Given whether writes succeed, tells whether the outcome of the open faults is known.</summary>
+    public Func<Look, Look> LookAtOutcome { get; init; } = writes => writes;
 
     /// <summary>Takes note of the run's events.</summary>
     public void Add(HistoryEvent one)
@@ -46,8 +46,7 @@ internal sealed class Conditions(ICluster cluster, Readiness readiness, ClusterS
             case Condition.WritesSucceed:
                 return _writes.Look();
             case Condition.WritesAsPredicted:
-                var writes = _writes.Look();
-                return writes with { Holds = writes.Holds || IsOutageMeasured() };
+                return LookAtOutcome(_writes.Look());
             case Condition.Acknowledged wanted:
                 var count = state.Acknowledged - _acknowledgedInWarmUp;
                 return new Look(count >= wanted.Records, string.Create(null, $"{count} acknowledged"));

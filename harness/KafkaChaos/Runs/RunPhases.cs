@@ -71,7 +71,7 @@ internal sealed class RunPhases(RunPlan plan, RunOptions options, ICluster clust
         bool IsAwaited(ProducerLoad producer) => clients.CanWrite(producer) && !_scenario.Expect.IsOfTeam(producer.Name);
         var conditions = new Conditions(cluster, observers.Readiness, observers.State, _scenario.Load, IsAwaited)
         {
-            IsOutageMeasured = new PredictedOutageWatch(_scenario, recorder).Poll,
+            LookAtOutcome = new OutcomeWatch(_scenario, recorder).Poll,
         };
         var nemesis = nemeses.Create(conditions, Extensions);
         var stage = new RunStage(observers, nemesis, folder, clients.TriedAsync) { Logs = Logs };

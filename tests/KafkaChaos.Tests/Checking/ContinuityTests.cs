@@ -89,8 +89,10 @@ internal sealed class ContinuityTests
     // All voters were killed at 8.1 s, and all brokers lost power at 25 s.
     [TestCase("killed-voters-pass", 9, false), TestCase("killed-voters-pass", 12, true)]
     [TestCase("all-brokers-lose-power", 26, false), TestCase("all-brokers-lose-power", 28, true)]
-    // The leaders had moved by 19.6 s, and the last producer wrote again at 24 s.
-    [TestCase("coordinator-loses-power", 22, false), TestCase("coordinator-loses-power", 27, true)]
+    // The last producer wrote again at 24 s, but the group had no partitions from 23.4 s to 33.7 s.
+    [TestCase("coordinator-loses-power", 22, false), TestCase("coordinator-loses-power", 27, false)]
+    // The coordinator was killed at 16.5 s, and the last group committed again at 23.8 s.
+    [TestCase("coordinator-replaced", 21, false), TestCase("coordinator-replaced", 26, true)]
     // The leader was cut off from its clients at 20.5 s, which no failover ends.
     [TestCase("cut-clients-off-from-a-leader", 21.5, false), TestCase("cut-clients-off-from-a-leader", 24, true)]
     // All voters were cut off from clients at 7.8 s, and so from the probe.
@@ -100,7 +102,7 @@ internal sealed class ContinuityTests
         var run = await StoredOutages.ReadAsync(name);
         var soFar = new History(run.History.Events.Where(recorded => recorded.At <= S(now)));
 
-        var undecided = FailoverWait.Undecided(new(run.Scenario, soFar, run.Scenario.Expect), awaitsElections: true);
+        var undecided = OpenOutcomes.Of(new(run.Scenario, soFar, run.Scenario.Expect), awaitsElections: true);
 
         Assert.That(undecided, ends ? Is.Empty : Is.Not.Empty);
     }

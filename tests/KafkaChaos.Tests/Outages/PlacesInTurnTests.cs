@@ -31,7 +31,7 @@ internal sealed class PlacesInTurnTests
         var powerFailures = scenario.Steps.Where(step => step.Fault == Fault.PowerOff);
 
         Assert.That(undos.Select(wait => wait.Condition), Is.Not.Empty.And.All.InstanceOf<Condition.WritesAsPredicted>());
-        Assert.That(undos.Select(wait => wait.Within), Is.All.GreaterThan(PredictedOutageWatch.LeastOutage(scenario)));
+        Assert.That(undos.Select(wait => wait.Within), Is.All.GreaterThan(OutcomeWatch.LeastOutage(scenario)));
         Assert.That(powerFailures.Select(step => step.When!.Delay), Is.All.AtLeast(S(5)));
     }
 
@@ -49,7 +49,7 @@ internal sealed class PlacesInTurnTests
 
         var scenario = BatchVariants.On(items, [Layout.Read(new SourceFile("slow", text), out _)!]).Single().Read.Required;
 
-        Assert.That(scenario.Steps[1].When!.Within, Is.GreaterThan(PredictedOutageWatch.LeastOutage(scenario) + S(10)));
+        Assert.That(scenario.Steps[1].When!.Within, Is.GreaterThan(OutcomeWatch.LeastOutage(scenario) + S(10)));
     }
 
     [Test]
@@ -63,19 +63,21 @@ internal sealed class PlacesInTurnTests
     }
 
     // The quorum is lost.
-    [TestCase(OnlyOneSite, 5, false), TestCase(OnlyOneSite, 40, true)]
+    [TestCase(OnlyOneSite, 5, false),  TestCase(OnlyOneSite, 40, true)]
     // Two partitions can't be written, and the others carry on.
     [TestCase("cut-clients-off-from-a-leader", 5, false), TestCase("cut-clients-off-from-a-leader", 50, true)]
+    // No write of the quorum can be seen, because the probe is cut off.
+    [TestCase("voters-cut-off-from-clients", 17.8, true)]
     // Transactions have lost their coordinator, although their own partitions could be written.
     [TestCase("replays/payouts-on-two-brokers", 27, true)]
     // Nothing is ruled out: one cluster survives, and the other stops although its nodes are up.
     [TestCase("coordinator-loses-power", 13, false), TestCase("broker-with-a-stalled-disk", 29, false)]
     public async Task Outage_SecondsAfterTheFault_IsMeasuredOnlyIfPredictedAndLongerThanAFailover(
-        string name, int seconds, bool isMeasured)
+        string name, double seconds, bool isMeasured)
     {
         var run = await StoredOutages.ReadAsync(name);
 
-        Assert.That(PredictedOutageWatch.IsMeasured(SoFar(run, seconds, _ => true)), Is.EqualTo(isMeasured));
+        Assert.That(OutcomeWatch.IsMeasured(SoFar(run, seconds, _ => true)), Is.EqualTo(isMeasured));
     }
 
     [Test]
@@ -86,7 +88,7 @@ internal sealed class PlacesInTurnTests
 
         var soFar = SoFar(run, 50, recorded => recorded is not SendOperation { Partition: 1 } || recorded.At < fault);
 
-        Assert.That(PredictedOutageWatch.IsMeasured(soFar), Is.False);
+        Assert.That(OutcomeWatch.IsMeasured(soFar), Is.False);
     }
 
     [Test]
@@ -171,7 +173,7 @@ internal sealed class PlacesInTurnTests
         return Night.Of(new("nightly", DateTimeOffset.UnixEpoch, TimeSpan.Zero, [new("sites", [run])], false), "runs");
     }
 
-    private static Trial SoFar(RecordedRun run, int secondsAfterFault, Func<HistoryEvent, bool> isKept)
+    private static Trial SoFar(RecordedRun run, double secondsAfterFault, Func<HistoryEvent, bool> isKept)
     {
         var now = run.History.Of<FaultRequested>().First().At + S(secondsAfterFault);
         return new(run.Scenario, new History(run.History.Events.Where(recorded => recorded.At <= now).Where(isKept)), run.Scenario.Expect);

@@ -1,4 +1,5 @@
 using KafkaChaos.Model;
+using KafkaChaos.Tool;
 
 namespace KafkaChaos.Scenarios;
 
@@ -15,11 +16,11 @@ internal static class SiteLoss
     /// <param name="site">Takes the place of that site.</param>
     /// <param name="losesRecords">Whether the layout is predicted to lose records: then a run without a loss fails.</param>
     /// <param name="mayStop">What the plan doesn't promise without that site.</param>
-    /// <param name="outageLength">Gives the wait before an undo on that layout.</param>
+    /// <param name="waits">Fits the steps' waits to that layout.</param>
     /// <param name="failover">How much longer the undo may wait for writes; null unless they are predicted to go on.</param>
     public static ReadResult On(
         ReadResult read, Layout layout, string site, bool losesRecords, MayStop mayStop,
-        Func<TimeSpan, TimeSpan> outageLength, TimeSpan? failover)
+        LayoutWaits waits, TimeSpan? failover)
     {
         var name = $"{read.Required.Name}.yaml";
         var root = (YamlMap)YamlDocument.Parse(read.Text, name, new Problems())!;
@@ -36,7 +37,7 @@ internal static class SiteLoss
 
         YamlNode Fit(YamlNode steps)
         {
-            var aimed = StepWaits.Change(Aim(steps, site), outageLength, limit => limit);
+            var aimed = StepWaits.Change(Aim(steps, site), waits.Outage, waits.Limit);
             return failover is { } within && aimed is YamlList list
                 ? YamlEdit.List(list.Items.Select(step => AfterFailover(YamlEdit.Map(step), within)))
                 : aimed;

@@ -54,6 +54,15 @@ internal sealed class MonitoringExtension : IRunExtension
         await _monitor.StartAsync(setup.Platform.Run, _load, cancellationToken);
     }
 
+    // Alerts come later than the outcome, and an undo would keep them silent.
+    public async Task AroundStepAsync(int index, Step step, Func<TimeSpan, Task> takeAsync, CancellationToken cancellationToken)
+    {
+        var endsOnOutcome = step.Fault.IsUndo() && step.When?.Condition is Condition.WritesAsPredicted;
+        var hold = endsOnOutcome ? _options.Rules.TimeToFire : TimeSpan.Zero;
+        await Task.Delay(hold, cancellationToken);
+        await takeAsync(hold);
+    }
+
     public Task CollectAsync(RunFolder folder, CancellationToken cancellationToken) =>
         _monitor?.EndAsync(folder.Path, cancellationToken) ?? Task.CompletedTask;
 

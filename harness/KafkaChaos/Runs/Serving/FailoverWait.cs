@@ -12,9 +12,6 @@ namespace KafkaChaos.Runs;
 /// </remarks>
 internal sealed class FailoverWait
 {
-    /// <summary>Each poll analyzes the whole history, which must not slow the failover down.</summary>
-    public static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(500);
-
     private readonly Scenario _scenario;
     private readonly RunObservers _observers;
     private readonly WriteWatch _writes;
@@ -36,7 +33,7 @@ internal sealed class FailoverWait
     /// <summary>Whether the quorum and all partitions, with the twins, took a write since the last fault or undo.</summary>
     public Look LookAtWrites() => _writes.Look();
 
-    /// <summary>Returns when all writing has carried on or stopped, and every leader that can be replaced is.</summary>
+    /// <summary>Returns when every client has carried on or stopped, and every leader that can be replaced is.</summary>
     public async Task WaitAsync(CancellationToken token)
     {
         var recorder = _observers.Recorder;
@@ -48,7 +45,7 @@ internal sealed class FailoverWait
             return;
         }
 
-        using var polls = new PeriodicTimer(PollInterval);
+        using var polls = new PeriodicTimer(OpenOutcomes.PollInterval);
         try
         {
             await Wait.UntilAsync("the failover, or for its time to end", left, PollAsync, token);
@@ -62,55 +59,8 @@ internal sealed class FailoverWait
         {
             await polls.WaitForNextTickAsync(timeout);
             var soFar = new Trial(_scenario, recorder.Snapshot(), _scenario.Expect);
-            var undecided = Undecided(soFar, awaitsElections: recorder.Now < electionsEnd).FirstOrDefault();
+            var undecided = OpenOutcomes.Of(soFar, awaitsElections: recorder.Now < electionsEnd).FirstOrDefault();
             return new(undecided is null, undecided ?? "");
         }
-    }
-
-    /// <summary>What a history that is still being recorded doesn't show yet, in a few words each.</summary>
-    internal static IEnumerable<string> Undecided(Trial soFar, bool awaitsElections)
-    {
-        var now = new Continuity(soFar, soFar.History.Latest);
-
-        // While the probe is cut off, no time would show what the quorum does.
-        var seesQuorum = !ProbeCuts.HoldAt(soFar, soFar.History.Latest);
-        var writes = soFar.Writers
-            .Select(pauses => (pauses.Writer.Name, now.Of(pauses).Fate))
-            .Concat(seesQuorum ? [(Name: "the quorum", now.Of(soFar.QuorumSeries).Fate)] : [])
-            .Where(subject => subject.Fate is WriteFate.FailingOver or WriteFate.Stopping)
-            .Select(subject => $"{subject.Name} has neither carried on nor stopped");
-        return awaitsElections && seesQuorum && now.HasMajority ? writes.Concat(DueElections(soFar, now)) : writes;
-    }
-
-    // The checks know only what the pollers have recorded, and those may be later than the clients.
-    private static IEnumerable<string> DueElections(Trial soFar, Continuity now)
-    {
-        var (timeline, at) = (soFar.Timeline, soFar.History.Latest);
-        if (timeline.LeaderAt(at) is not { } leader || !timeline.IsUp(leader.Node, at))
-        {
-            yield return "the quorum has no leader";
-        }
-
-        if (now.CanElectController && !IsUp(timeline.ControllerAt(at)?.Broker))
-        {
-            yield return "there is no controller";
-        }
-
-        var leaderless = timeline.AllPartitions.Where(partition => !IsUp(timeline.StateAt(partition, at)?.Leader));
-        foreach (var partition in leaderless.Where(now.CanLead))
-        {
-            yield return $"{partition} has no leader";
-        }
-
-        // A broker may have replicas only of the test's own topics, which no poller follows.
-        var brokers = soFar.Scenario.Topology.Brokers.ToLookup(broker => IsUp(broker.Id));
-        var unnoticed = brokers[false]
-            .FirstOrDefault(broker => timeline.RegistrationAt(broker.Id, at) is { Registered: true });
-        if (unnoticed is not null && brokers[true].Any())
-        {
-            yield return $"{unnoticed.Name} is still registered";
-        }
-
-        bool IsUp(int? id) => id is { } known && timeline.IsUp(known, at);
     }
 }

@@ -59,9 +59,20 @@ public sealed class SpreadTests
         Assert.That(Read($"{text}\nspread: true\n").Input.Problems.Select(problem => problem.Message), Has.One.EqualTo("needs topologies, and one scenario whose steps name one site"));
 
     [Test]
-    public void Undo_OnlyWhereWritingIsPredictedToGoOn_AlsoWaitsForIt()
+    public void Undo_OfTheBuiltInAccident_WaitsOnlyForTheOutcome()
     {
-        var undos = Spread.On(Accident(), BuiltIn().Layouts)
+        var scenarios = Spread.On(Accident(), BuiltIn().Layouts).Select(item => item.Read.Required).ToList();
+
+        Assert.That(scenarios.Select(scenario => scenario.Steps[^1].When!.Condition), Has.All.InstanceOf<Condition.WritesAsPredicted>());
+        Assert.That(scenarios.Select(scenario => scenario.Steps[^1].Delay), Has.All.EqualTo(TimeSpan.Zero));
+    }
+
+    [Test]
+    public void TimedUndo_OnlyWhereWritingIsPredictedToGoOn_AlsoWaitsForIt()
+    {
+        var text = Accident()[0].Read.Text.Replace("when: writes-as-predicted, within: 60s", "after: 20s", StringComparison.Ordinal);
+
+        var undos = Spread.On([new("timed", ScenarioReader.ReadText(text, "timed.yaml"))], BuiltIn().Layouts)
             .Select(item => ScenarioReader.ReadText(item.Read.Text, "kept.yaml").Required.Steps[^1])
             .ToList();
 

@@ -158,16 +158,22 @@ public sealed class LayoutSuiteTests
     [TestCase("lose-one-zone-of-three", 38)]
     [TestCase("isolate-the-controllers-zone", 45)]
     [TestCase("slow-down-the-link-between-sites", 20)]
-    [TestCase("cut-clients-off-from-a-leader", 12)]
-    public void Outage_WithStockTimeouts_GrowsOnlyIfItCausesAFailover(string name, int seconds) => Assert.That(
-        On(Named(name), Layouts["stock"]).Single().Read.Required.Steps[1].After,
-        Is.EqualTo(TimeSpan.FromSeconds(seconds)));
+    [TestCase("cut-clients-off-from-a-leader", 20)]
+    public void Outage_Of20SecondsWithStockTimeouts_GrowsOnlyIfItCausesAFailover(string name, int seconds)
+    {
+        var text = Named(name)[0].Read.Text.Replace("when: writes-as-predicted, within: 60s", "after: 20s", StringComparison.Ordinal);
+        var timed = new BatchItem(name, ScenarioReader.ReadText(text, $"{name}.yaml"));
+
+        var undo = On([timed], Layouts["stock"]).Single().Read.Required.Steps[1];
+
+        Assert.That(undo.After, Is.EqualTo(TimeSpan.FromSeconds(seconds)));
+    }
 
     [Test]
     public void EditedCopy_OfABuiltInScenario_KeepsItsStepsAndExpectations()
     {
         var text = Named("lose-one-zone-of-three")[0].Read.Text
-            .Replace("after: 20s", "when: writes-succeed, within: 60s", StringComparison.Ordinal)
+            .Replace("writes-as-predicted", "writes-succeed", StringComparison.Ordinal)
             + "deadline: 70s\nexpect: { producer: { unavailable-at-most: 9s, lost: 5 } }\n";
         var copy = new BatchItem("lose-one-zone-of-three", ScenarioReader.ReadText(text, "lose-one-zone-of-three.yaml"));
 

@@ -59,6 +59,25 @@ internal sealed class Continuity(RunAnalysis run, TimeSpan at)
         return new(fate, isRuledOut, isStalled, gap.After);
     }
 
+    /// <summary>Whether a reader still waits for a record, and has not waited for long enough to be judged.</summary>
+    public bool IsUndecided(Delays reader)
+    {
+        if (reader.Open is not { } open)
+        {
+            return false;
+        }
+
+        var wait = Stall.Of(run, reader, open);
+        var isPrompt = open.Length <= wait.Timeouts!.Interval + LongWaits.Notable;
+        if (isPrompt && reader.PartitionIntake.LastRead > Reacted(new RequestPath(run, wait).Needs))
+        {
+            return false;
+        }
+
+        var ordinary = Span.Later(wait.Timeouts.OrdinaryFailover(run, at), NeededUndos.LongestRebalance(run));
+        return open.Length <= LongWaits.Stalled + (RulesOut(wait) ? TimeSpan.Zero : ordinary);
+    }
+
     /// <summary>Whether the plan says that only an undo can end this wait.</summary>
     public bool RulesOut(Stall wait) =>
         wait.Kind == StallKind.Quorum ? LacksVoters() : new RequestPath(run, wait).Needs.Any(RulesOut);

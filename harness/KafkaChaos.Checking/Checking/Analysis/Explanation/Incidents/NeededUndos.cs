@@ -21,6 +21,9 @@ internal sealed class NeededUndos(RunAnalysis run)
     private readonly Timeline _timeline = run.Timeline;
     private readonly IReadOnlyList<Undoing> _undos = run.IsChangedByOthers ? [] : run.Undos;
 
+    /// <summary>A reader that has waited for longer has stopped, even if no cause was seen.</summary>
+    public static TimeSpan LongestRebalance(RunAnalysis run) => 2 * Bounds.Expiry(run.Scenario.Topology, run.Settings, elected: true);
+
     /// <summary>The waits that lasted until an undo, also those that are no outage.</summary>
     public IEnumerable<Incident> OfGroupsAndReaders() =>
         Stalls(StallKind.Read).Select(OfReader).Concat(run.CommitSeries.SelectMany(OfGroup)).OfType<Incident>();
@@ -81,8 +84,7 @@ internal sealed class NeededUndos(RunAnalysis run)
     private Incident? OfReader(Stall stall)
     {
         var found = Find(stall, LongWaits.Stalled, subject: null);
-        var rebalance = 2 * Bounds.Expiry(run.Scenario.Topology, run.Settings, elected: true);
-        return found is { IsLasting: true } || found?.Undo!.Requested - stall.Span.From > rebalance ? found : null;
+        return found is { IsLasting: true } || found?.Undo!.Requested - stall.Span.From > LongestRebalance(run) ? found : null;
     }
 
     // The probe's own way to the voters says nothing against the quorum.

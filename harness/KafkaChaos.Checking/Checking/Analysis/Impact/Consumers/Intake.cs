@@ -14,6 +14,9 @@ internal sealed class Intake(string reader, Span load, List<(TimeSpan From, Time
 
     public string Name => reader;
 
+    /// <summary>Null if it got no record.</summary>
+    public TimeSpan? LastRead => _latest?.Handed.At;
+
     /// <summary>The longest time in which it got no record at all.</summary>
     public Span LongestGap { get; private set; }
 
