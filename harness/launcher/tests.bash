@@ -53,6 +53,7 @@ run_tests() {
   [ $tier = first ] || install_second_tier_tools
   rm -rf "$results"
   build $solution
+  [ $tier = first ] || precompile
   await_background_jobs
   tell_failed_pulls
   mkdir -p "$results"
@@ -69,6 +70,12 @@ run_tests() {
   if [ $((passed + failed)) = 0 ]; then count_failure 'no test ran at all'; fi
   if [ "$failed" != 0 ]; then exit 1; fi
   exit 0
+}
+
+# Without it, the tests only take longer.
+precompile() {
+  step 'precompiling the tool' "$state/log/precompile.log" quiet_dotnet msbuild -restore -t:Precompile \
+    "$KAFKACHAOS_HOME/tests/Precompile/Precompile.proj" -p:NuGetAudit=false || true
 }
 
 # Sets the variables of run_tests. $arguments gets those that are for dotnet test.

@@ -10,7 +10,10 @@ internal sealed class TestShardTests
     private const string Minutes = "# A comment\n60 Project\n";
 
     private static IEnumerable<string> Projects =>
-        Directory.GetDirectories(Path.Combine(Repository.Root, "tests"), "*Tests").Select(folder => Path.GetFileName(folder));
+        Directory.GetDirectories(Path.Combine(Repository.Root, "tests"), "*Tests")
+            .Select(folder => Path.GetFileName(folder))
+            // Listing its own tests three times takes minutes, and only --all has shards.
+            .Where(project => RandomCases.AreAll || project != "KafkaChaos.Tests");
 
     // Each shard is listed by a process of its own, as it is run. So a test whose name changes would show here.
     [TestCaseSource(nameof(Projects)), SecondTier]

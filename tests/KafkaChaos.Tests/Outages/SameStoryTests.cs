@@ -18,7 +18,7 @@ internal sealed class SameStoryTests
         new(QuorumElectedWithin: TimeSpan.FromMilliseconds(100), LeadersElectedWithin: TimeSpan.FromMilliseconds(100)),
     ];
 
-    [TestCaseSource(typeof(EveryStoredRunTests), nameof(EveryStoredRunTests.SampledHistories)), BothTiers]
+    [TestCaseSource(typeof(EveryStoredRunTests), nameof(EveryStoredRunTests.SampledHistories))]
     public async Task Summary_WithOtherExpectationsOrABusyMachine_TellsTheSameStallAndCause(string history)
     {
         var stored = await StoredOutages.ReadFileAsync(Path.Combine(Repository.Root, "tests", "KafkaChaos.Tests", history));

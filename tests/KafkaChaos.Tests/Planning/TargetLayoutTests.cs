@@ -65,7 +65,7 @@ internal sealed class TargetLayoutTests
         Assert.That(target.Remainder, Does.StartWith("Even then, you can't lose"));
     }
 
-    [Seeded(1), BothTiers]
+    [Seeded(1)]
     public void Target_OfRandomLayouts_SurvivesKeepsEveryNodeAndTellsEverySideEffect(int seed)
     {
         var (random, warnings) = (new Random(seed), 0);
