@@ -67,7 +67,7 @@ internal sealed class PlacesInTurnTests
     // Two partitions can't be written, and the others carry on.
     [TestCase("cut-clients-off-from-a-leader", 5, false), TestCase("cut-clients-off-from-a-leader", 50, true)]
     // No write of the quorum can be seen, because the probe is cut off.
-    [TestCase("voters-cut-off-from-clients", 17.8, true)]
+    [TestCase("voters-cut-off-from-clients", 17.92, true)]
     // Transactions have lost their coordinator, although their own partitions could be written.
     [TestCase("replays/payouts-on-two-brokers", 27, true)]
     // Nothing is ruled out: one cluster survives, and the other stops although its nodes are up.
