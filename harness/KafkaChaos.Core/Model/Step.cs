@@ -109,6 +109,9 @@ internal sealed record Step(string? Name, TimeSpan After, Fault Fault, Target Ta
     /// <summary>The longest that it may wait before it is taken.</summary>
     internal TimeSpan LongestWait => Delay + (When?.Within ?? TimeSpan.Zero);
 
+    /// <summary>Whether it ends a fault as soon as the outcome is known.</summary>
+    internal bool UndoesOnOutcome => Fault.IsUndo() && When?.Condition is Condition.WritesAsPredicted;
+
     /// <summary>Whether it only delays packets by as little as the zones of one region are apart without any fault.</summary>
     internal bool IsTinyDelay => Options is FaultOptions.Slowness { Loss: null, BytesPerSecond: null } slowness
         && slowness.Delay.GetValueOrDefault() + slowness.Jitter.GetValueOrDefault() <= TimeSpan.FromMilliseconds(2);

@@ -15,8 +15,8 @@ internal sealed class ServiceScenarios
     private const int MaxPartitions = 12;
     private const int MaxReplicas = 3;
 
-    // The service gets this long with the new leaders before the old ones return.
-    private static readonly TimeSpan AfterFailover = TimeSpan.FromSeconds(5);
+    // The cluster gets this much longer than its timeouts. The service then has its own limit.
+    private static readonly TimeSpan SlowFailover = TimeSpan.FromSeconds(60);
 
     // No layout can spare the service an outage that was made for it.
     private static readonly MayStop ServiceWaits = new() { Service = true, Layouts = [MayStop.AnyName] };
@@ -67,6 +67,15 @@ internal sealed class ServiceScenarios
         }
     }
 
+    private string Outcome
+    {
+        get
+        {
+            var limit = LayoutWaits.Failover(_topology, isSilent: true, hasBrokers: true) + SlowFailover;
+            return $"when: writes-as-predicted, within: {StepWaits.Text(limit).Value}";
+        }
+    }
+
     private List<string> NotChecked =>
     [
         .. _topology.Security is null ? [] : new[] { WithoutSecurity },
@@ -104,11 +113,11 @@ internal sealed class ServiceScenarios
         [
             Scenario("zone-loses-power", "a zone loses power", $$"""
                 - { after: 1s, as: outage, power-off: { zone-of: { {{leader}} } } }
-                - { after: {{Outage(isSilent: true)}}, power-on: { same-as: outage } }
+                - { {{Outcome}}, power-on: { same-as: outage } }
                 """),
             Scenario($"{role}-dies", $"{whose} {role} dies", $$"""
                 - { after: 1s, as: outage, kill: { {{dying}} } }
-                - { after: {{Outage(isSilent: false)}}, start: { same-as: outage } }
+                - { {{Outcome}}, start: { same-as: outage } }
                 """),
             IsKillPlain
                 ? KillAtWork(name)
@@ -121,6 +130,7 @@ internal sealed class ServiceScenarios
                 - { after: 1s, stop: { service: {{name}} } }
                 - { after: 0s, as: outage, kill: { node: {{brokers}} } }
                 - { after: 0s, start: { service: {{name}}, wait: startup } }
+                # Time is the subject: the service has had its usual time to start, and must bear this much more.
                 - { after: 15s, start: { same-as: outage } }
                 """, ServiceWaits with { Quorum = true }),
             .. IsKillPlain ? [] : new[] { Outlive(name, Cuts(name, brokers, isLong: true)) },
@@ -168,6 +178,7 @@ internal sealed class ServiceScenarios
         string.Join('\n', rounds.Select((round, index) => $$"""
             # {{round.Reason}}
             - { after: 1s, {{round.Outage}} }
+            # Time is the subject: inputs must pile up, and may be committed meanwhile.
             - { after: 12s, kill: { {{round.Kill}} } }
             - { after: 0s, heal: { {{round.Heal}} } }
             - { after: 0s, start: { service: {{name}}{{(index < rounds.Count - 1 ? ", wait: outputs" : "")}} } }
@@ -180,6 +191,7 @@ internal sealed class ServiceScenarios
         var steps = needed.Select(cut => $$"""
             # {{cut.Reason}}
             - { after: 1s, {{cut.Outage}} }
+            # Time is the subject: the outage must last longer than the service's retries.
             - { after: {{LongOutage.Time}}, heal: { {{cut.Heal}} } }
             # If it has exited meanwhile, it is started again.
             - { after: 0s, start: { service: {{name}}, wait: outputs } }
@@ -247,9 +259,6 @@ internal sealed class ServiceScenarios
             map with { Entries = [.. map.Entries.Select(entry => entry with { Value = Aim(entry.Value, brokers) })] },
         _ => node,
     };
-
-    private string Outage(bool isSilent) =>
-        StepWaits.Text(LayoutWaits.Failover(_topology, isSilent, hasBrokers: true) + AfterFailover).Value;
 
     private (string File, string Text) Scenario(
         string name, string failure, string steps, MayStop? mayStop = null, YamlMap? section = null)

@@ -354,7 +354,7 @@ internal sealed class Nemesis(
 
     // The undo may have come during an outage, which must not run into that of the next fault.
     private Task WaitForWritesAfterAsync(Step? previous, int index, CancellationToken token) =>
-        previous is { When: { Condition: Condition.WritesAsPredicted } writes } && previous.Fault.IsUndo()
+        previous is { UndoesOnOutcome: true, When: { } writes }
             ? Timing.WaitAsync(writes, TimeSpan.Zero, $"step {index + 1}", token)
             : Task.CompletedTask;
 

@@ -68,6 +68,17 @@ internal sealed class ServiceTests : ClusterTest
         AssertFails(await Service.JudgeAsync(scenario, 1, options), check, why);
 
     [Test]
+    public async Task Service_ThatHangsUntilTheBrokerIsBack_FailsItsProgress()
+    {
+        var options = $"{PlantedService.Records} --output shipped --pause-at-most 15s --env BUG=needs-every-broker";
+
+        var judgement = await Service.JudgeAsync("coordinator-dies", 1, options);
+
+        var failed = judgement.Findings.Where(finding => finding.Verdict == Verdict.Failed);
+        Assert.That(failed.Select(finding => finding.Property), Is.EqualTo(["service-progress"]), judgement.ToString());
+    }
+
+    [Test]
     [OnlyWithAll]
     public async Task Service_ThatDropsWritesAfterLibrdkafkasStockTimeout_FailsTheDefaultOutage()
     {

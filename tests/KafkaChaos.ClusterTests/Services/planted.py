@@ -167,6 +167,8 @@ def relay() -> None:
     if WAITS:
         batch = 1
     while not (BUG == "consumer-dies" and lost_a_broker.is_set()):
+        if BUG == "needs-every-broker" and lost_a_broker.is_set():
+            await_every_broker()
         records = [record for record in consumer.consume(batch, 0.2) if not record.error()]
         for record in records:
             work()
@@ -181,6 +183,18 @@ def relay() -> None:
     threading.Event().wait()
 
 
+def await_every_broker() -> None:
+    """Waits as a health check does that wants all brokers."""
+    for host, port in BROKERS:
+        while True:
+            try:
+                socket.create_connection((host, port), 1).close()
+                break
+            except OSError:
+                time.sleep(0.2)
+    lost_a_broker.clear()
+
+
 def store(consumer: Consumer, records: list) -> None:
     try:
         for record in [] if BUG == "commits-stop" and lost_a_broker.is_set() else records:
@@ -192,6 +206,8 @@ def store(consumer: Consumer, records: list) -> None:
 print("starting with", os.environ.get("API_TOKEN"))
 if "NEIGHBOR" in os.environ:
     print("neighbor:", os.strerror(socket.socket().connect_ex((os.environ["NEIGHBOR"], 5432))))
+if BUG == "needs-every-broker":
+    BROKERS = [(broker.host, broker.port) for broker in producer.list_topics().brokers.values()]
 if BUG == "needs-kafka":
     producer.list_topics(timeout=3)
 if os.environ.get("INPUT") != "http":

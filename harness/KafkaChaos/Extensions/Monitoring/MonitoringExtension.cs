@@ -57,8 +57,7 @@ internal sealed class MonitoringExtension : IRunExtension
     // Alerts come later than the outcome, and an undo would keep them silent.
     public async Task AroundStepAsync(int index, Step step, Func<TimeSpan, Task> takeAsync, CancellationToken cancellationToken)
     {
-        var endsOnOutcome = step.Fault.IsUndo() && step.When?.Condition is Condition.WritesAsPredicted;
-        var hold = endsOnOutcome ? _options.Rules.TimeToFire : TimeSpan.Zero;
+        var hold = step.UndoesOnOutcome ? _options.Rules.TimeToFire : TimeSpan.Zero;
         await Task.Delay(hold, cancellationToken);
         await takeAsync(hold);
     }

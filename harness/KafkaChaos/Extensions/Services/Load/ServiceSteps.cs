@@ -65,6 +65,7 @@ internal sealed class ServiceSteps(
     {
         var (due, isCut) = (recorder.Now, OutputCuts.IsCut(step));
         await (isCut ? HoldInputsAsync(cancellationToken) : Task.CompletedTask);
+        await (step.UndoesOnOutcome ? WaitForOutcomeAsync(cancellationToken) : Task.CompletedTask);
         await takeAsync(recorder.Now - due);
         SetPaceAfter(step.Fault, isCut);
     }
@@ -75,6 +76,21 @@ internal sealed class ServiceSteps(
         var from = ledger.Sent;
         await wait.ForDueAsync("finish new inputs", RowTimeout, () => ledger.FindRow(from, Row) is not null, cancellationToken);
         return ledger.FindRow(from, Row);
+    }
+
+    // An undo would free a service that hangs for as long as a node is away. The wait outlasts the service's limit, so
+    // the check of its progress judges such a hang.
+    private async Task WaitForOutcomeAsync(CancellationToken cancellationToken)
+    {
+        var (soFar, from) = (wait.SoFar(), ledger.Sent);
+        var at = soFar.History.Latest;
+        var now = new Continuity(soFar, at);
+        if (now.HasMajority && !now.RulesOut(Stall.Of(_service, new Span(at, at))))
+        {
+            await wait.ForPossibleAsync("carry on", RowTimeout, HasCarriedOn, cancellationToken);
+        }
+
+        bool HasCarriedOn() => ledger.FindRow(from, Row) is not null && ledger.HaveArrived(..from);
     }
 
     // A write that leaves just before the cut arrives, and lacks only its acknowledgement. A service that waits for it
