@@ -32,6 +32,7 @@ load:
   consumers:
     audit: { settings: &reading { socket.timeout.ms: 4000, topic.metadata.propagation.max.ms: 1000 } }
     nearby: { settings: { <<: *reading, client.rack: c } }
+# Time is the subject of every wait with after: it decides how far the replicas drift apart, or which timeout passes.
 steps:
   # A broker dies, and another while coordinators load their state. Slow links keep their writes in flight.
   - repeat: 1

@@ -10,6 +10,7 @@ topology:
   # A wrong log shows only when it is replayed, so snapshots are as rare as by default. Each start purges.
   zookeeper: { version: 3.9.4, settings: { tickTime: 500, autopurge.purgeInterval: 1 } }
 locks: { sessions: 3, session-timeout: 10s }
+# Time is the subject of every wait with after: it decides how far the voters drift apart, or which timeout passes.
 steps:
   # A second voter is lost during an election, and the next leader with the power of all, right after its first write.
   - repeat: 2

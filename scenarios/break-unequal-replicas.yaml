@@ -21,6 +21,7 @@ load:
     bank: { topic: payments, rate: 10/s, transactions: 3, abort-every: 3, settings: *impatient }
   consumers:
     audit: { topic: [orders, payments], settings: { socket.timeout.ms: 4000, topic.metadata.propagation.max.ms: 1000 } }
+# Time is the subject of every wait with after: it decides how far the replicas drift apart, or which timeout passes.
 steps:
   # The leader loses power with writes in flight that only one follower has. One partition elects that follower, which
   # must recognize the retries. The other elects the second follower, so the first must drop them.

@@ -19,6 +19,7 @@ topology:
       offsets.topic.num.partitions: 1
   topics: { orders: { partitions: 1, replication: 1, min.insync.replicas: 1 } }
 load: { rate: 10/s }
+# Time is the subject of every wait with after: it decides how far the voters drift apart, or which timeout passes.
 steps:
   # A deposed leader still has clients. It must commit nothing, step down, and drop what it took.
   - { after: 2s, as: deposed, isolate: { role: controller, from: peers } }

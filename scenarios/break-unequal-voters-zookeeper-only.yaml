@@ -10,6 +10,7 @@ topology:
   # Servers write snapshots all the time. One that is over 500 transactions behind gets a snapshot from the leader.
   zookeeper: { version: 3.9.4, settings: { tickTime: 500, snapCount: 100, snapshotSizeFactor: -1 } }
 locks: { sessions: 3, session-timeout: 10s }
+# Time is the subject of every wait with after: it decides how far the voters drift apart, or which timeout passes.
 steps:
   # This election is so short that no session may end.
   - { after: 2s, as: first, kill: { role: zookeeper-leader } }

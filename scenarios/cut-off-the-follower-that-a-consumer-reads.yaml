@@ -10,9 +10,11 @@ load:
     from-the-leader: { topic: orders }
 steps:
   - { after: 3s, as: away, isolate: { zone: c, from: clients } }
+  # The stall of the consumer in zone c is the subject. No failover ends it.
   - { after: 6s, heal: { same-as: away } }
   # The follower leaves the ISR, but goes on answering its consumer that there is nothing new.
   - { after: 5s, as: lag, isolate: { zone: c, from: { zone: a } } }
+  # This outlasts replica.lag.time.max.ms.
   - { after: 15s, heal: { same-as: lag } }
 # If zone c has the controller, the leader can't take the follower out of the ISR, so writing stops, too.
 expect: { may-stop: { topics: [orders], consumers: [in-zone-c] } }

@@ -11,4 +11,5 @@ steps:
   # The clients need time to pass the lock on under each new leader.
   - { after: 8s, start: { same-as: crash } }
   - { when: quorum-whole, within: 60s, as: frozen, pause: { role: zookeeper-leader } }
+  # The pause outlasts the sessions, which the frozen leader still believes in.
   - { after: 16s, resume: { same-as: frozen } }

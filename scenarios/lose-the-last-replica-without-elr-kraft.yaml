@@ -17,6 +17,7 @@ steps:
   # Nothing is acknowledged from here on, so the broker in b has every record.
   - { after: 2s, stop: { zone: b } }
   - { after: 1s, power-off: { zone: a } }
+  # The last leader stays away until its session has ended, and then returns before the others.
   - { after: 7s, power-on: { zone: a } }
   - { after: 2s, start: { zone: [b, c] } }
 expect: { producer: { lost: { at-least: 1 } }, may-stop: { topics: [orders] } }

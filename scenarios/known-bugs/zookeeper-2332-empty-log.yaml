@@ -10,4 +10,5 @@ topology:
 steps:
   - { after: 5s, as: crash, kill: { node: zookeeper-a-1 } }
   - { after: 0s, damage: { same-as: crash, file: log, how: empty } }
+  # The others write on meanwhile, so that it has something to catch up on.
   - { after: 8s, start: { same-as: crash } }

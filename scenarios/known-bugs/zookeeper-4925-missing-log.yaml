@@ -12,4 +12,5 @@ steps:
   # Without the later snapshots, the server has to replay every log.
   - { after: 0s, damage: { same-as: crash, file: snapshot, which: all-but-oldest, how: missing } }
   - { after: 0s, damage: { same-as: crash, file: log, which: middle, how: missing } }
+  # The others write on meanwhile, so that it has something to catch up on.
   - { after: 8s, start: { same-as: crash } }

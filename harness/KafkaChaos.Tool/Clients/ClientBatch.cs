@@ -11,7 +11,8 @@ internal static class ClientBatch
     private const int MaxPartitions = 12;
     private const int MinPartitions = 3;
 
-    // The outage outlasts librdkafka's 60 s, so that only a client that never gives up needs the undo.
+    // Time is the subject: all clients are compared in one outage, and some never get over it. It outlasts librdkafka's
+    // 60 s, so that only those need the undo.
     private static readonly TimeSpan MinOutage = TimeSpan.FromSeconds(70);
     private static readonly TimeSpan AfterFailover = TimeSpan.FromSeconds(30);
 
