@@ -90,12 +90,12 @@ internal static class Spread
         }
 
         var waits = new LayoutWaits(item.Read.Required, topology);
+        var failover = waits.Limit(SlowFailover);
         return
             from loss in Plans.OfLosses(topology, Acks.All).Rows
             where loss is { Kind: LossKind.Single, Unit: Unit.Domain, Nodes.Count: > 0 }
             let site = topology.DomainOf(topology.NodeNamed(loss.Nodes[0]))
             let losesRecords = loss.Topics.Any(topic => topic.LostByPowerLoss.Answer == Answer.Yes)
-            let failover = KeepsWriting(loss) ? waits.Limit(SlowFailover) : (TimeSpan?)null
             let mayStop = PredictedOutages(loss)
             let named = item with { Name = $"{layout.Name} without {site}", Layout = layout, Arguments = [] }
             select BatchVariants.Fit(named, SiteLoss.On(item.Read, layout, site, losesRecords, mayStop, waits, failover));

@@ -58,15 +58,7 @@ internal sealed class SpreadProgress(BatchPlan plan, string runs, TextWriter wri
         return [.. layouts.Take(2).SelectMany(items => items)];
     }
 
-    // What a step waits for beyond its time has usually happened by then. Without a time, it waits for a failover.
-    private static TimeSpan EstimateOf(BatchItem item)
-    {
-        var scenario = item.Read.Required;
-        return scenario.Steps.Aggregate(Overhead, (sum, step) => sum + WaitOf(step));
-
-        TimeSpan WaitOf(Step step) =>
-            step.When is { Condition: Condition.WritesAsPredicted, Delay.Ticks: 0 } ? OutcomeWatch.LeastOutage(scenario) : step.Delay;
-    }
+    private static TimeSpan EstimateOf(BatchItem item) => Overhead + item.ExpectedWaits;
 
     // How much slower this machine was than the estimate. The median leaves out a run that had to get the images.
     private double PaceOf(BatchResult soFar)

@@ -158,11 +158,12 @@ internal sealed class BatchOptions
         var accepted = file?.Accepted ?? [];
         var harms = new NightAcceptance([.. accepted.OfType<AcceptedHarm>()], accepted.Count == 0 ? [] : TestedBy(parsed, file!, variants));
         var clients = new NightClients(file?.Clients ?? [], accepted);
+        var hasTurns = file is { Rotating: > 0 } && Split(parsed.GetValue(_only)) is [];
         return new(name, [.. fitting.Zip(due, harms.Apply).Select(clients.Apply).Select(item => BugAcceptance.Apply(item, accepted))])
         {
             Accepted = accepted.Count == 0 ? [] : DescribeAccepted(parsed, file!, variants),
             Shard = shard,
-            TakingTurns = file is { Rotating: > 0 } && Split(parsed.GetValue(_only)) is [] ? [.. variants.Where(ReleaseTurns.TakesTurns)] : [],
+            TakingTurns = hasTurns ? [.. variants.Where(ReleaseTurns.TakesTurns)] : [],
             // Runs beside each other would blur the times that a comparison shows.
             AtOnce = parsed.GetValue(_atOnce) ?? (isSpread ? 1 : Platforms.RunsAtOnce([.. fitting.Where(item => item.Skipped is null).Select(item => item.Read.Required.Topology)], isObserved)),
             IsSpread = isSpread,

@@ -13,9 +13,7 @@ internal static class OpenOutcomes
     public static IEnumerable<string> Of(Trial soFar, bool awaitsElections)
     {
         var now = new Continuity(soFar, soFar.History.Latest);
-
-        // While the probe is cut off, no time would show what the quorum does.
-        var seesQuorum = !soFar.Scenario.Topology.HidesVoters && !ProbeCuts.HoldAt(soFar, soFar.History.Latest);
+        var seesQuorum = SeesQuorum(soFar);
         var writes = PresentWriters(soFar)
             .Select(pauses => (pauses.Writer.Name, now.Of(pauses).Fate))
             .Concat(seesQuorum ? [(Name: "the quorum", now.Of(soFar.QuorumSeries).Fate)] : [])
@@ -25,11 +23,18 @@ internal static class OpenOutcomes
         return writes.Concat(elections).Concat(WaitingConsumers(soFar, now));
     }
 
+    /// <summary>When the latest of the open faults took effect; null if none is open.</summary>
+    public static TimeSpan? Since(Trial soFar) => soFar.Faults.Open.Max(fault => fault.Settled);
+
+    /// <summary>While the probe is cut off, no time would show what the quorum does.</summary>
+    public static bool SeesQuorum(Trial soFar) =>
+        !soFar.Scenario.Topology.HidesVoters && !ProbeCuts.HoldAt(soFar, soFar.History.Latest);
+
     /// <summary>All but those whose client was lost with its zone.</summary>
     public static IEnumerable<ProducerPauses> PresentWriters(Trial soFar)
     {
         var at = soFar.History.Latest;
-        var since = soFar.Faults.Open.Max(fault => fault.Settled) ?? at;
+        var since = Since(soFar) ?? at;
         return soFar.Writers.Where(pauses => !pauses.Writer.WasAbsent(soFar, since, at));
     }
 

@@ -11,11 +11,15 @@ internal sealed class OutcomeWatch(Scenario scenario, Recorder recorder)
 {
     private TimeSpan _nextPoll;
     private string? _lastSeen;
+    private bool _wereWritten;
 
     /// <summary>Asks <see cref="Look"/> of the run so far, but no more often than a failover can bear.</summary>
     public Look Poll(Look writes)
     {
-        if (recorder.Now < _nextPoll)
+        // The last write is usually all that was missing.
+        var hasChanged = writes.Holds != _wereWritten;
+        _wereWritten = writes.Holds;
+        if (recorder.Now < _nextPoll && !hasChanged)
         {
             return new(false, _lastSeen ?? writes.Seen);
         }
@@ -29,7 +33,7 @@ internal sealed class OutcomeWatch(Scenario scenario, Recorder recorder)
     /// <param name="writes">Whether every partition and the quorum took a write since the last fault or undo.</param>
     public static Look Look(Trial soFar, Look writes)
     {
-        if (soFar.Faults.Open.Max(fault => fault.Settled) is not { } since || !(writes.Holds || IsMeasured(soFar)))
+        if (OpenOutcomes.Since(soFar) is not { } since || !(writes.Holds || IsMeasured(soFar)))
         {
             return writes;
         }
@@ -39,6 +43,10 @@ internal sealed class OutcomeWatch(Scenario scenario, Recorder recorder)
         var open = OpenOutcomes.Of(soFar, awaitsElections).FirstOrDefault();
         return new(open is null, open ?? "every client has carried on or stopped");
     }
+
+    /// <summary>How long a step will probably wait. What it awaits beyond a time has usually happened by then.</summary>
+    public static TimeSpan ExpectedWait(Scenario scenario, Step step) =>
+        step.When is { Condition: Condition.WritesAsPredicted, Delay.Ticks: 0 } ? LeastOutage(scenario) : step.Delay;
 
     /// <summary>The time of a failover, and of the writes that would show one against the prediction.</summary>
     public static TimeSpan LeastOutage(Scenario scenario)
@@ -52,7 +60,7 @@ internal sealed class OutcomeWatch(Scenario scenario, Recorder recorder)
     public static bool IsMeasured(Trial soFar)
     {
         var at = soFar.History.Latest;
-        if (soFar.Faults.Open.Max(fault => fault.Settled) is not { } since || at - since < LeastOutage(soFar.Scenario))
+        if (OpenOutcomes.Since(soFar) is not { } since || at - since < LeastOutage(soFar.Scenario))
         {
             return false;
         }
@@ -64,10 +72,9 @@ internal sealed class OutcomeWatch(Scenario scenario, Recorder recorder)
             return true;
         }
 
-        var isProbeCut = ProbeCuts.HoldAt(soFar, at);
         var byIsRuledOut = OpenOutcomes.PresentWriters(soFar).Select(now.Of).ToLookup(outcome => outcome.IsRuledOut);
-        return (isProbeCut || byIsRuledOut[true].Any())
+        return (ProbeCuts.HoldAt(soFar, at) || byIsRuledOut[true].Any())
             && byIsRuledOut[false].All(outcome => outcome.Fate == WriteFate.CarriedOn)
-            && (isProbeCut || soFar.Scenario.Topology.HidesVoters || now.Of(soFar.QuorumSeries).Fate == WriteFate.CarriedOn);
+            && (!OpenOutcomes.SeesQuorum(soFar) || now.Of(soFar.QuorumSeries).Fate == WriteFate.CarriedOn);
     }
 }

@@ -63,7 +63,7 @@ internal sealed class PlacesInTurnTests
     }
 
     // The quorum is lost.
-    [TestCase(OnlyOneSite, 5, false),  TestCase(OnlyOneSite, 40, true)]
+    [TestCase(OnlyOneSite, 5, false), TestCase(OnlyOneSite, 40, true)]
     // Two partitions can't be written, and the others carry on.
     [TestCase("cut-clients-off-from-a-leader", 5, false), TestCase("cut-clients-off-from-a-leader", 50, true)]
     // No write of the quorum can be seen, because the probe is cut off.

@@ -17,10 +17,10 @@ internal static class SiteLoss
     /// <param name="losesRecords">Whether the layout is predicted to lose records: then a run without a loss fails.</param>
     /// <param name="mayStop">What the plan doesn't promise without that site.</param>
     /// <param name="waits">Fits the steps' waits to that layout.</param>
-    /// <param name="failover">How much longer the undo may wait for writes; null unless they are predicted to go on.</param>
+    /// <param name="failover">How much longer an undo with a time may wait for the outcome.</param>
     public static ReadResult On(
         ReadResult read, Layout layout, string site, bool losesRecords, MayStop mayStop,
-        LayoutWaits waits, TimeSpan? failover)
+        LayoutWaits waits, TimeSpan failover)
     {
         var name = $"{read.Required.Name}.yaml";
         var root = (YamlMap)YamlDocument.Parse(read.Text, name, new Problems())!;
@@ -38,8 +38,8 @@ internal static class SiteLoss
         YamlNode Fit(YamlNode steps)
         {
             var aimed = StepWaits.Change(Aim(steps, site), waits.Outage, waits.Limit);
-            return failover is { } within && aimed is YamlList list
-                ? YamlEdit.List(list.Items.Select(step => AfterFailover(YamlEdit.Map(step), within)))
+            return aimed is YamlList list
+                ? YamlEdit.List(list.Items.Select(step => AfterFailover(YamlEdit.Map(step), failover)))
                 : aimed;
         }
     }
@@ -52,7 +52,7 @@ internal static class SiteLoss
             return step;
         }
 
-        var waiting = YamlEdit.Set(step, "when", _ => YamlScalar.Of("writes-succeed"));
+        var waiting = YamlEdit.Set(step, "when", _ => YamlScalar.Of("writes-as-predicted"));
         return YamlEdit.Set(waiting, "within", _ => StepWaits.Text(within));
     }
 

@@ -27,6 +27,11 @@ internal sealed record BatchItem(string Name, ReadResult Read)
     /// <summary>Its files without their secrets, because a short password could be guessed from a hash.</summary>
     public IEnumerable<string> HiddenTexts => new[] { Name, Read.Text, Read.TopologyFile?.Text ?? "" }.Select(Read.Secrets.Hide);
 
+    /// <summary>How long its steps will probably wait in all.</summary>
+    public TimeSpan ExpectedWaits => Skipped is null
+        ? Read.Required.Steps.Aggregate(TimeSpan.Zero, (sum, step) => sum + OutcomeWatch.ExpectedWait(Read.Required, step))
+        : TimeSpan.Zero;
+
     /// <summary>What the batch file allows it; see <see cref="PauseLimits"/>.</summary>
     public Placed<TimeSpan>? PauseLimit { get; init; }
 

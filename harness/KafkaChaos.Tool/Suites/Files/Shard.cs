@@ -31,34 +31,32 @@ internal sealed record Shard(int Number, int Count, string Fingerprint, IReadOnl
     public static Shard Of(int number, int count, IReadOnlyList<BatchItem> suite)
     {
         var longestFirst = suite.OrderBy(item => item.Skipped is not null)
-            .ThenByDescending(TicksOf)
+            .ThenByDescending(item => item.ExpectedWaits)
             .ThenBy(item => item.Name, StringComparer.Ordinal);
         var shards = new Dictionary<string, int>();
-        var ticks = new long[count];
+        var waits = new TimeSpan[count];
 
         // Each round gives every shard one scenario, the longest to the shard with the least time so far.
         foreach (var round in longestFirst.Chunk(count))
         {
-            var leastFirst = Enumerable.Range(0, count).OrderBy(index => ticks[index]).ToList();
+            var leastFirst = Enumerable.Range(0, count).OrderBy(index => waits[index]).ToList();
             foreach (var (item, index) in round.Zip(leastFirst))
             {
                 shards[item.Name] = index + 1;
-                ticks[index] += TicksOf(item);
+                waits[index] += item.ExpectedWaits;
             }
         }
 
         var assignments = suite.Select(item => new ShardAssignment(item.Name, shards[item.Name]));
-        return new(number, count, FingerprintOf(suite), [.. assignments]);
+        return new(number, count, FingerprintOf(suite.SelectMany(item => item.HiddenTexts)), [.. assignments]);
     }
 
     public bool Includes(BatchItem item) => Assignments.Contains(new ShardAssignment(item.Name, Number));
 
-    private static long TicksOf(BatchItem item) =>
-        item.Skipped is null ? item.Read.Required.Steps.Sum(step => step.After.Ticks) : 0;
-
-    private static string FingerprintOf(IReadOnlyList<BatchItem> suite)
+    /// <summary>Changes with any of the texts, and with the build of KafkaChaos.</summary>
+    public static string FingerprintOf(IEnumerable<string> texts)
     {
-        var text = string.Join('\0', suite.SelectMany(item => item.HiddenTexts).Prepend(RunEnvironment.ToolVersion));
+        var text = string.Join('\0', texts.Prepend(RunEnvironment.ToolVersion));
         return Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
     }
 }

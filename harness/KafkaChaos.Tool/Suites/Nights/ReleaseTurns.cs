@@ -1,5 +1,3 @@
-using System.Security.Cryptography;
-using System.Text;
 using KafkaChaos.Clusters;
 
 namespace KafkaChaos.Tool;
@@ -13,7 +11,7 @@ internal sealed class ReleaseTurns(
 {
     private readonly Dictionary<string, ScenarioNights> _earlier = ScenarioNights.In(nights).ToDictionary(row => row.Name);
 
-    /// <summary>Only the built-in ones do. A team may have its own reasons to run one of its own every night.</summary>
+    /// <summary>Only those with a built-in name do. A team may have its reasons to run one of its own every night.</summary>
     public static bool TakesTurns(BatchItem item) =>
         item is { Skipped: null, Read.Scenario.TestsRelease: true } && ReleaseVariant.Names.Contains(ScenarioOf(item));
 
@@ -78,7 +76,6 @@ internal sealed class ReleaseTurns(
         // A failure that is no longer accepted must show at once.
         var accepted = item.Known.Where(known => today <= known.Until).SelectMany(known => known.Checks)
             .Concat(item.AllowedBugs.Select(bug => bug.Id));
-        string[] parts = [RunEnvironment.ToolVersion, .. item.HiddenTexts, .. images, .. accepted];
-        return Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\0', parts))));
+        return Shard.FingerprintOf([.. item.HiddenTexts, .. images, .. accepted]);
     }
 }

@@ -68,7 +68,7 @@ public sealed class SpreadTests
     }
 
     [Test]
-    public void TimedUndo_OnlyWhereWritingIsPredictedToGoOn_AlsoWaitsForIt()
+    public void TimedUndo_OnEveryLayout_AlsoWaitsForTheOutcome()
     {
         var text = Accident()[0].Read.Text.Replace("when: writes-as-predicted, within: 60s", "after: 20s", StringComparison.Ordinal);
 
@@ -76,8 +76,7 @@ public sealed class SpreadTests
             .Select(item => ScenarioReader.ReadText(item.Read.Text, "kept.yaml").Required.Steps[^1])
             .ToList();
 
-        Assert.That(undos[..3].Select(step => step.When), Has.All.Null);
-        Assert.That(undos[3..].Select(step => step.When?.Condition), Has.Exactly(6).InstanceOf<Condition.WritesSucceed>());
+        Assert.That(undos.Select(step => step.When?.Condition), Has.Exactly(9).InstanceOf<Condition.WritesAsPredicted>());
         Assert.That(undos.Select(step => step.Delay), Has.All.EqualTo(TimeSpan.FromSeconds(20)));
     }
 

@@ -35,10 +35,18 @@ internal sealed class ShardTests
     [Test]
     public void Split_OfTheBuiltInSuite_EvensOutTheTimeOfItsSteps()
     {
-        var seconds = Parts(4).ConvertAll(part =>
-            part.SelectMany(item => item.Read.Required.Steps).Sum(step => step.After.TotalSeconds));
+        var seconds = Parts(4).ConvertAll(part => part.Sum(item => item.ExpectedWaits.TotalSeconds));
 
         Assert.That(seconds.Max() / seconds.Min(), Is.LessThan(1.15));
+    }
+
+    [Test]
+    public void ExpectedWaits_OfAFaultThatEndsOnItsOutcome_IncludeAFailover()
+    {
+        var item = Suite.Single(item => item.Name == "lose-one-zone-of-three");
+
+        // It kills after 2 s, and the broker's session lasts 6 s.
+        Assert.That(item.ExpectedWaits.TotalSeconds, Is.InRange(8, 30));
     }
 
     [Test]
