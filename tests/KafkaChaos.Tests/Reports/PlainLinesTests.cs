@@ -154,6 +154,23 @@ public sealed class PlainLinesTests
     }
 
     [Test]
+    public void Log_WritesResumeBetweenTwoStatuses_TellsItAtOnce()
+    {
+        var lines = new PlainLines(Scenario(), isVerbose: false);
+        _ = lines.Add(new PhaseBegan(Phase.Load) { At = At(0) }).ToList();
+        for (var at = 0.0; at < 5; at += 0.1)
+        {
+            lines.Add(new Acknowledgement("p", "orders", 0, null, At(at)));
+        }
+
+        _ = lines.Tick(At(5)).Concat(lines.Tick(At(10))).ToList();
+        lines.Add(new Acknowledgement("p", "orders", 0, null, At(10.5)));
+
+        Assert.That(lines.Tick(At(11)), Is.EqualTo(["   +11.000 s  writes resumed"]));
+        Assert.That(lines.Tick(At(15)), Is.Empty);
+    }
+
+    [Test]
     public void Log_NothingChangesForHours_HasRareSignsOfLife()
     {
         var lines = new PlainLines(Scenario(), isVerbose: false);

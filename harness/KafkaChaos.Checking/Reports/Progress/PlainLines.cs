@@ -32,6 +32,13 @@ internal sealed class PlainLines(Scenario scenario, bool isVerbose)
     /// <returns>A status where one is due; its rate is the mean of the last five seconds.</returns>
     public IEnumerable<string> Tick(TimeSpan now)
     {
+        // An undo follows within a second or two, and the writes must not seem to have needed it.
+        if (_isStalled && !isVerbose && StatusLine.Meter(_story).Total > _statusTotal)
+        {
+            _isStalled = false;
+            yield return Line(now, "writes resumed");
+        }
+
         if (_story.Phase is null or Phase.CleaningUp || now.Ticks / StatusInterval.Ticks == _statusAt.Ticks / StatusInterval.Ticks)
         {
             yield break;
@@ -44,9 +51,9 @@ internal sealed class PlainLines(Scenario scenario, bool isVerbose)
         _isStalled = rate == 0 && (wasStalled || (_rate >= 1 && _story.Phase == Phase.Load));
         (_statusAt, _statusTotal, _rate) = (now, total, rate);
         var silence = Math.Clamp(now.Ticks / 4, ShortestSilence.Ticks, LongestSilence.Ticks);
-        if (!isVerbose && _isStalled != wasStalled)
+        if (!isVerbose && _isStalled && !wasStalled)
         {
-            yield return Line(now, _isStalled ? $"no write succeeded for {Durations.WholeSeconds(elapsed)}" : "writes resumed");
+            yield return Line(now, $"no write succeeded for {Durations.WholeSeconds(elapsed)}");
         }
         else if (isVerbose || (now - _toldAt).Ticks >= silence)
         {
