@@ -12,6 +12,7 @@ kafka:
   version: 3.9.2
   metadata: zookeeper
   # Survivors of an unresponsive ZooKeeper need 4 to 5 s to reconnect: shorter sessions would end with it.
-  settings: { zookeeper.session.timeout.ms: 10000 }
+  # On two cores, creating the stock 50 partitions for offsets would slow down the final read.
+  settings: { zookeeper.session.timeout.ms: 10000, offsets.topic.num.partitions: 3 }
 topics:
   orders: { partitions: 6, replication: 3, min.insync.replicas: 2 }
