@@ -69,7 +69,7 @@ public sealed partial class PageTests
     public void Readme_ItsFirstVerdict_IsThatOfAStoredDefaultRun()
     {
         var readme = File.ReadAllText(Path.Combine(Repository.Root, "README.md"));
-        var stored = Path.Combine(Repository.Root, "tests", "KafkaChaos.Tests", "Promises", "format-18", "result.txt");
+        var stored = Path.Combine(Repository.Root, "tests", "KafkaChaos.Tests", "Promises", "format-29", "result.txt");
 
         var verdict = string.Join('\n', File.ReadLines(stored).Take(3));
 

@@ -47,6 +47,7 @@ public sealed class FormatTests
     [TestCase("format-26")]
     [TestCase("format-27")]
     [TestCase("format-28")]
+    [TestCase("format-29")]
     public async Task Run_OfAnEarlierFormat_KeepsTheVerdictOfEveryFinding(string name)
     {
         var folder = Path.Combine(FirstVersion.Folder, "..", name);
