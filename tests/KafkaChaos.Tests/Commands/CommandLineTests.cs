@@ -143,6 +143,7 @@ public sealed class CommandLineTests
     [TestCase("upgrade --from 3.6.0 --to 3.9.2 --version 3.6.0 --version 3.8.1", 10)]
     [TestCase("upgrade --from 3.6.0 --to 3.9.2 --version 3.8.1 --skip release", 3)]
     [TestCase("move --topology six-servers-in-a-and-b --move-to seven-servers-with-a-tiebreaker --version 3.6.0,3.9.2", 4)]
+    [SecondTier]
     public async Task Rehearsal_WithSeveralReleasesOfOneSoftware_HasRunsForEachVersion(string line, int runs)
     {
         using var folder = new ReadersFolder(Repository.Root);

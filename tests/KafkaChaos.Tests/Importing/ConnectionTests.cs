@@ -9,6 +9,7 @@ using NUnit.Framework;
 namespace KafkaChaos.Tests.Importing;
 
 /// <summary>A cluster that does not answer is told within seconds, with what to do.</summary>
+[SecondTier]
 public sealed class ConnectionTests
 {
     [Test]
@@ -54,7 +55,7 @@ public sealed class ConnectionTests
     }
 
     // Only this listener makes an import wait out its whole timeout.
-    [Test, SecondTier]
+    [Test]
     public async Task SomebodyWhoNeverAnswers()
     {
         using var listener = PlayedListener.Silent();

@@ -4,6 +4,7 @@ using NUnit.Framework;
 namespace KafkaChaos.Tests.Secrets;
 
 /// <summary>Lines that take a second if they are read once, and many minutes if they are read again at each word.</summary>
+[SecondTier]
 internal sealed class LongLineTests
 {
     private const int Length = 1_000_000;

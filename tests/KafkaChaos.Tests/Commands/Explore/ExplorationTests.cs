@@ -9,6 +9,7 @@ using NUnit.Framework;
 namespace KafkaChaos.Tests.Commands;
 
 /// <summary>Random scenarios on a layout, without a cluster: what their runs come to is decided by their text.</summary>
+[SecondTier]
 public sealed class ExplorationTests
 {
     private const string Topology = """

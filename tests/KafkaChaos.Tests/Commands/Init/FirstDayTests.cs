@@ -5,6 +5,7 @@ using static KafkaChaos.Tests.Commands.TwoBuildingTeam;
 namespace KafkaChaos.Tests.Commands;
 
 /// <summary>The first day of a team in two buildings. <c>FirstNightTests</c> has the part with containers.</summary>
+[SecondTier]
 public sealed class FirstDayTests
 {
     private const string Suite = "resilience/nightly.yaml";
@@ -48,7 +49,6 @@ public sealed class FirstDayTests
     }
 
     [Test]
-    [SecondTier]
     public async Task Init_WithoutATerminal_AcceptsNothingAndPrintsTheCommandThatDoes()
     {
         using var repository = new TeamRepository().With(Files);
@@ -66,7 +66,6 @@ public sealed class FirstDayTests
 
     // The files force the pods apart, so the suite may store other names for the zones than those that were given.
     [Test]
-    [SecondTier]
     public async Task Init_CommandForComposeWithOneReplica_AcceptsEveryPlaceByTheSuitesNames()
     {
         using var repository = new TeamRepository()
@@ -79,7 +78,6 @@ public sealed class FirstDayTests
     }
 
     [Test]
-    [SecondTier]
     public async Task Sites_GivenAfterInit_AreNamedByTheGateForZonesAndByInit()
     {
         const string Workflow = ".github/workflows/kafkachaos-gate.yml";
@@ -97,7 +95,6 @@ public sealed class FirstDayTests
     }
 
     [Test]
-    [SecondTier]
     public async Task StoredAnswer_NoLongerFits_IsRefusedWithItsLineUntilThatIsEdited()
     {
         const string Error = $"{Suite}:3:5: same-site: no node is in such a zone; this stored answer doesn't fit your files";
@@ -116,7 +113,6 @@ public sealed class FirstDayTests
     }
 
     [Test]
-    [SecondTier]
     public async Task Gate_InDoubtAboutANewZone_CallsNoLineNeedlessAndNamesTheAnswer()
     {
         using var repository = new TeamRepository().With(Files);
@@ -130,7 +126,6 @@ public sealed class FirstDayTests
     }
 
     [Test]
-    [SecondTier]
     public async Task Gate_NewZoneThatOnlyTheAnswerZonesNames_StillAsksForItsSite()
     {
         using var repository = new TeamRepository().With(Files);
@@ -144,7 +139,6 @@ public sealed class FirstDayTests
     }
 
     [Test]
-    [SecondTier]
     public async Task Gate_FewerBrokersThanReplicas_AdvisesABroker()
     {
         using var repository = new TeamRepository().With(Files);
@@ -160,7 +154,6 @@ public sealed class FirstDayTests
     }
 
     [Test]
-    [SecondTier]
     public async Task Gate_NewZoneWhereNoneShareASite_SaysWhatThatAnswerMakesOfIt()
     {
         using var repository = new TeamRepository().With(Files);
@@ -175,7 +168,6 @@ public sealed class FirstDayTests
     }
 
     [Test]
-    [SecondTier]
     public async Task Gate_OffsetsHaveFewerReplicasThanTheMinimum_NamesThatAndNoZooKeeper()
     {
         var brokers = Enumerable.Range(1, 3).Select(id => $"""
@@ -200,7 +192,6 @@ public sealed class FirstDayTests
     }
 
     [Test]
-    [SecondTier]
     public async Task Warning_OfAnOutdatedSnapshot_HasACommandThatWorksInTheRepository()
     {
         using var repository = new TeamRepository().With(("compose.yaml", TeamRepository.Combined()));
@@ -213,7 +204,6 @@ public sealed class FirstDayTests
     }
 
     [Test]
-    [SecondTier]
     public async Task Gate_FilesThatCannotBeRead_AdvisesOnlyWhatAJobCanRead()
     {
         using var repository = new TeamRepository().With(("compose.yaml", TeamRepository.Combined()));
@@ -227,7 +217,6 @@ public sealed class FirstDayTests
     }
 
     [Test]
-    [SecondTier]
     public async Task Gate_InCiAfterAZoneMoved_NamesBothStepsWithoutTheRunnersPath()
     {
         const string InCi = $"KAFKACHAOS_HOME=/runner/tool KAFKACHAOS_MUST_SURVIVE=site {TeamRepository.Gate}";
@@ -243,7 +232,6 @@ public sealed class FirstDayTests
     }
 
     [Test]
-    [SecondTier]
     public async Task Gate_NewTmpfsWhereAnotherLossIsAccepted_IsRedUntilThatIsAccepted()
     {
         using var repository = new TeamRepository().With(("compose.yaml", TeamRepository.Combined()));
@@ -257,7 +245,6 @@ public sealed class FirstDayTests
     }
 
     [Test]
-    [SecondTier]
     public async Task Init_HintAboutMachines_WorksAsPrinted()
     {
         using var repository = new TeamRepository().With(("compose.yaml", TeamRepository.Combined()));
@@ -270,7 +257,6 @@ public sealed class FirstDayTests
     }
 
     [Test]
-    [SecondTier]
     public async Task Gate_AfterTheRacksAreGone_AsksForTheZonesByTheTeamsNames()
     {
         using var repository = new TeamRepository().With(Files);
@@ -282,7 +268,6 @@ public sealed class FirstDayTests
     }
 
     [Test]
-    [SecondTier]
     public async Task Lines_AddedToASuiteFromWindows_KeepItsLineEndsAndItsMark()
     {
         using var repository = new TeamRepository().With(Files);
@@ -298,7 +283,6 @@ public sealed class FirstDayTests
     }
 
     [Test]
-    [SecondTier]
     public async Task Suite_WithLinesThatNameOnlyPlaces_IsRefusedWithTheCommandThatRewritesThem()
     {
         const string Gate = "kafkachaos plan resilience/ours.yaml --must-survive site";
@@ -322,7 +306,6 @@ public sealed class FirstDayTests
     }
 
     [Test]
-    [SecondTier]
     public async Task Gate_WhereOnlyTransactionsStop_PassesOnceTheTeamSaysThatItHasNone()
     {
         const string Minimum = "KAFKA_MIN_INSYNC_REPLICAS: 2";
@@ -341,7 +324,6 @@ public sealed class FirstDayTests
     }
 
     [Test]
-    [SecondTier]
     public async Task Gate_TopicThatOnlyAScriptHas_IsAcceptedByInitWhereverItsLineIs()
     {
         const string Script = "kafka-topics.sh --create --topic \"$NAME\" --partitions 3 --replication-factor 1\n";

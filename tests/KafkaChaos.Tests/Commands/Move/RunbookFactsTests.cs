@@ -10,6 +10,7 @@ using static KafkaChaos.Tests.Commands.TeamLayouts;
 namespace KafkaChaos.Tests.Commands;
 
 /// <summary>A runbook says of a cluster only what its topology says, and checks the rest.</summary>
+[SecondTier]
 internal sealed class RunbookFactsTests
 {
     private const string NewHosts = "nodes: { zookeeper-c-1: { host: zk4 }, kafka-c-1: { host: k4 } }";

@@ -4,6 +4,7 @@ using static KafkaChaos.Tests.Commands.TeamRepository;
 namespace KafkaChaos.Tests.Commands;
 
 /// <summary>What a team with real zone names reads of a plan, a gate and an advice, and how long that is.</summary>
+[SecondTier]
 internal sealed class ShortAnswerTests
 {
     private const string Sites = "--same-site ap-northeast-2a,ap-northeast-2b";
@@ -101,7 +102,6 @@ internal sealed class ShortAnswerTests
     [TestCase("8s/3/2/", $"Topic orders has replication 2 ({Variables}:8)", "Give orders replication 3.")]
     [TestCase("2s/2/1/", $"Topic payments has min.insync.replicas 1 ({Variables}:2)", "Give payments min.insync.replicas 2.")]
     [TestCase("4s/false/true/", $"unclean.leader.election.enable=true ({Variables}:4)", "Turn off unclean.leader.election.enable.")]
-    [SecondTier]
     public async Task Gate_AfterAHarmfulEdit_AsksOnlyToUndoIt(string edit, string why, string remedy)
     {
         using var team = new TeamRepository().With(Files);
@@ -114,7 +114,6 @@ internal sealed class ShortAnswerTests
     }
 
     [Test]
-    [SecondTier]
     public async Task Advise_WithOnlyAFurtherZone_MovesTodaysHostsThereAndWritesWhatSurvives()
     {
         using var team = new TeamRepository().With(Files);

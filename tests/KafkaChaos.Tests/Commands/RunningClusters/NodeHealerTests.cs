@@ -11,6 +11,7 @@ using NUnit.Framework;
 namespace KafkaChaos.Tests.Commands;
 
 /// <summary>The journal of undos, and the healing that works through it.</summary>
+[SecondTier]
 public sealed class NodeHealerTests : HealingFixture
 {
     private string JournalFile => Path.Combine(Folder, UndoJournal.FileName);

@@ -10,6 +10,7 @@ using NUnit.Framework;
 namespace KafkaChaos.Tests.Commands;
 
 /// <summary>A fault hits only a pod that was identified, and healing deletes only what a run made.</summary>
+[SecondTier]
 public sealed class PodIdentityTests
 {
     private const string Ours = "kafkachaos-kafka-0";

@@ -9,6 +9,7 @@ using NUnit.Framework;
 namespace KafkaChaos.Tests.Commands;
 
 /// <summary>What a rehearsal makes of a layout.</summary>
+[SecondTier]
 internal sealed class UpgradeBatchTests
 {
     private const string ZooKeeper = """
