@@ -32,7 +32,7 @@ internal static class ValidateVerb
             var given = parsed.GetValue(paths)!;
             var report = await ValidateAsync(
                 parsed, given, parsed.GetValue(here), parsed.GetResult(options.Topologies) is not null,
-                files => Forecast(files, given, options, parsed), token);
+                (files, suites) => Forecast(files, suites, given, options, parsed), token);
             var isForProgram = parsed.GetValue(format) == FormatOption.Json;
             var shown = isForProgram ? report : report with { Problems = [.. Details.Shown(parsed, report.Problems)] };
             shown.Write(parsed.GetValue(format)!);
@@ -43,12 +43,13 @@ internal static class ValidateVerb
 
     private static async Task<ValidationReport> ValidateAsync(
         ParseResult parsed, IReadOnlyList<string> given, bool here, bool hasOtherLayout,
-        Func<IReadOnlyList<ScenarioFile>, List<RunForecast>> forecast, CancellationToken token)
+        Func<IReadOnlyList<ScenarioFile>, List<Suite>, List<RunForecast>> forecast, CancellationToken token)
     {
         var read = ScenarioFiles.Read(given.Select(BuiltIns.Look).OfType<string>());
         read = read with { Files = [.. read.Files.Select(AsWatchFile)] };
+        var suites = read.Files.Select(file => file.Batch).OfType<SourceFile>().Select(Suite.Read).ToList();
         var ofFiles = read.Files
-            .SelectMany(file => file.Batch is { } batch ? ProblemsOf(batch) : file.Problems,
+            .SelectMany(file => suites.Find(suite => suite.Source == file.Batch) is { } suite ? ProblemsOf(suite) : file.Problems,
                 (file, problem) => (file.Path, Problem: problem))
             .ToList();
         var problems = given.Where(path => BuiltIns.Look(path) is null).Select(BuiltIns.Unknown).Concat(read.Problems)
@@ -86,18 +87,18 @@ internal static class ValidateVerb
             select (modes.Key, modes.All(mode => mode.IsRight) && !hasErrors);
         var notes = scenarios.SelectMany(result => NotYet.Of(result.Scenario!))
             .Select(problem => $"can be read and planned, but not yet run: {problem}");
-        return new([.. files], problems, [.. notes], HaveErrors(problems) ? [] : forecast(read.Files));
+        return new([.. files], problems, [.. notes], HaveErrors(problems) ? [] : forecast(read.Files, suites));
     }
 
-    private static IReadOnlyList<Problem> ProblemsOf(SourceFile suite)
+    private static IReadOnlyList<Problem> ProblemsOf(Suite suite)
     {
-        var (input, batch) = BatchFile.Read(suite, BuiltIns.Named);
+        var (source, input, batch) = suite;
         if (batch is not { Accepted.Count: > 0 } || input.HasErrors)
         {
             return input.Problems;
         }
 
-        return [.. input.Problems, .. SuiteAcceptance.Warnings(suite.Path, batch, input.Items)];
+        return [.. input.Problems, .. SuiteAcceptance.Warnings(source.Path, batch, input.Items)];
     }
 
     private static ScenarioFile AsWatchFile(ScenarioFile file) =>
@@ -107,7 +108,7 @@ internal static class ValidateVerb
 
     // Tells what `run` would do with each batch file, and with the scenarios if options change them.
     private static List<RunForecast> Forecast(
-        IReadOnlyList<ScenarioFile> files, string[] given, BatchOptions options, ParseResult parsed)
+        IReadOnlyList<ScenarioFile> files, List<Suite> suites, string[] given, BatchOptions options, ParseResult parsed)
     {
         var scenarios = files.Where(file => file.Scenario is not null).Select(file => (file.Path, file.Scenario!)).ToList();
         if (scenarios.Count > 0 && options.AreIn(parsed))
@@ -117,13 +118,8 @@ internal static class ValidateVerb
             return [new(null, options.Variants(parsed, found.Items, null).Items)];
         }
 
-        return [.. files.Select(file => file.Batch).OfType<SourceFile>().Select(OfBatch)];
-
-        RunForecast OfBatch(SourceFile source)
-        {
-            var (input, batch) = BatchFile.Read(source, BuiltIns.Named);
-            return new(source.Path, options.Variants(parsed, input.Items, batch).Items);
-        }
+        return suites.ConvertAll(suite =>
+            new RunForecast(suite.Source.Path, options.Variants(parsed, suite.Input.Items, suite.File).Items));
     }
 
     private static IEnumerable<Problem> RefusedSettingsOf(ScenarioFile file) =>
@@ -197,4 +193,14 @@ internal static class ValidateVerb
     }
 
     private static bool HaveErrors(IEnumerable<Problem> problems) => problems.Any(problem => problem.Severity == Severity.Error);
+
+    /// <summary>A suite file is read only once, because that imports its cluster's files.</summary>
+    private sealed record Suite(SourceFile Source, BatchInput Input, BatchFile? File)
+    {
+        public static Suite Read(SourceFile source)
+        {
+            var (input, file) = BatchFile.Read(source, BuiltIns.Named);
+            return new(source, input, file);
+        }
+    }
 }
