@@ -171,6 +171,16 @@ public sealed class PlainLinesTests
     }
 
     [Test]
+    public void Status_WhileAStepIsPutOff_SaysForWhom()
+    {
+        var lines = new PlainLines(Scenario(), isVerbose: false);
+        _ = lines.Add(new PhaseBegan(Phase.Load) { At = At(0) }).ToList();
+        _ = lines.Add(new StillWaiting(At(8), At(95), "relay to carry on", "") { At = At(33) }).ToList();
+
+        Assert.That(lines.Tick(At(35)), Has.One.EndsWith("; waiting up to 95 s for relay to carry on"));
+    }
+
+    [Test]
     public void Log_NothingChangesForHours_HasRareSignsOfLife()
     {
         var lines = new PlainLines(Scenario(), isVerbose: false);

@@ -21,10 +21,15 @@ internal sealed class PlainLines(Scenario scenario, bool isVerbose)
     private long _statusTotal;
     private double _rate;
     private bool _isStalled;
+    private StillWaiting? _wait;
 
-    public IEnumerable<string> Add(HistoryEvent recorded) => _story.Add(recorded)
-        .Where(told => isVerbose || told.Brief is not null)
-        .Select(told => Line(told.At, isVerbose ? told.Text : told.Brief!));
+    public IEnumerable<string> Add(HistoryEvent recorded)
+    {
+        _wait = recorded is FaultRequested ? null : recorded as StillWaiting ?? _wait;
+        return _story.Add(recorded)
+            .Where(told => isVerbose || told.Brief is not null)
+            .Select(told => Line(told.At, isVerbose ? told.Text : told.Brief!));
+    }
 
     public void Add(Acknowledgement one) => _story.Add(one);
 
@@ -57,18 +62,20 @@ internal sealed class PlainLines(Scenario scenario, bool isVerbose)
         }
         else if (isVerbose || (now - _toldAt).Ticks >= silence)
         {
-            yield return Line(now, "  " + StatusLine.Of(_story, rate, hasPartitions: isVerbose) + Waiting());
+            yield return Line(now, "  " + StatusLine.Of(_story, rate, hasPartitions: isVerbose) + Waiting(now));
         }
     }
 
     // Only these waits have no fixed length, so they can make a run seem stuck.
-    private string Waiting()
+    private string Waiting(TimeSpan now)
     {
         var (steps, next) = (_story.Steps.Steps, _story.Steps.Taken);
         return _story.Phase switch
         {
             Phase.Load when next > 0 && next <= steps.Count && !_story.Steps.IsDone(next - 1) =>
                 $"; waiting for step {next} to end: {StepWords.Of(steps[next - 1])}",
+            Phase.Load when _wait is { } wait && now - wait.At < 2 * StatusInterval =>
+                SafeText.Line($"; waiting up to {Durations.WholeSeconds(wait.Timeout)} for {wait.Condition}"),
             Phase.Load when steps.ElementAtOrDefault(next)?.When is { } awaited =>
                 $"; step {next + 1} waits up to {Durations.WholeSeconds(awaited.Within)} for: {StepWords.Of(awaited.Condition)}",
             Phase.Recovering when _story.Scenario.Load?.Programs.Any() == true =>
