@@ -1,4 +1,5 @@
 using KafkaChaos.Checking;
+using KafkaChaos.Model;
 
 namespace KafkaChaos.Runs;
 
@@ -8,6 +9,9 @@ internal static class OpenOutcomes
 {
     /// <summary>Each call analyzes the whole history, which must not slow the failover down.</summary>
     public static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(500);
+
+    // A backlog that grows steadily doubles the wait from one half of a fault to the next. A fixed delay doesn't raise it.
+    private const double Growth = 1.5;
 
     /// <returns>A few words for each. It is lazy, and the consumers come last, because they cost the most.</returns>
     public static IEnumerable<string> Of(Trial soFar, bool awaitsElections)
@@ -20,7 +24,7 @@ internal static class OpenOutcomes
             .Where(subject => IsOpen(subject.Fate))
             .Select(subject => $"{subject.Name} has neither carried on nor stopped");
         var elections = awaitsElections && seesQuorum && now.HasMajority ? DueElections(soFar, now) : [];
-        return writes.Concat(elections).Concat(WaitingConsumers(soFar, now));
+        return writes.Concat(elections).Concat(WritersFallingBehind(soFar)).Concat(WaitingConsumers(soFar, now));
     }
 
     /// <summary>When the latest of the open faults took effect; null if none is open.</summary>
@@ -70,6 +74,26 @@ internal static class OpenOutcomes
         }
 
         bool IsUp(int? id) => id is { } known && timeline.IsUp(known, at);
+    }
+
+    // A link that is too narrow for the load stops no write at first, and no timeout of the cluster ends its backlog.
+    private static IEnumerable<string> WritersFallingBehind(Trial soFar)
+    {
+        if (!soFar.Faults.Open.Any(fault => fault.Fault == Fault.Slow) || Since(soFar) is not { } since)
+        {
+            yield break;
+        }
+
+        var halfway = since + (soFar.History.Latest - since) / 2;
+        var late = soFar.ClientImpact.Stalls.Where(stall => stall.Kind == StallKind.SlowWrite && stall.Span.To > since);
+        foreach (var writer in late.GroupBy(stall => stall.Client, stall => stall.Span))
+        {
+            var byIsRecent = writer.ToLookup(wait => wait.To > halfway, wait => wait.Length);
+            if (byIsRecent[true].DefaultIfEmpty().Max() > Growth * byIsRecent[false].DefaultIfEmpty().Max())
+            {
+                yield return $"{writer.Key} falls further behind";
+            }
+        }
     }
 
     private static IEnumerable<string> WaitingConsumers(Trial soFar, Continuity now)

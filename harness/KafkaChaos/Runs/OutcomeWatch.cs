@@ -56,7 +56,7 @@ internal sealed class OutcomeWatch(Scenario scenario, Recorder recorder)
         return failover + (scenario.Load?.IntervalOn(topology) ?? TimeSpan.Zero) + LongWaits.Stalled;
     }
 
-    /// <summary>Whether the plan rules some writes out, they had the time of a failover, and all others have carried on.</summary>
+    /// <summary>Whether some writes are expected to stop, they had the time of a failover, and all others have carried on.</summary>
     public static bool IsMeasured(Trial soFar)
     {
         var at = soFar.History.Latest;
@@ -72,9 +72,14 @@ internal sealed class OutcomeWatch(Scenario scenario, Recorder recorder)
             return true;
         }
 
-        var byIsRuledOut = OpenOutcomes.PresentWriters(soFar).Select(now.Of).ToLookup(outcome => outcome.IsRuledOut);
-        return (ProbeCuts.HoldAt(soFar, at) || byIsRuledOut[true].Any())
-            && byIsRuledOut[false].All(outcome => outcome.Fate == WriteFate.CarriedOn)
+        var byIsExpected = OpenOutcomes.PresentWriters(soFar)
+            .Select(pauses => (pauses.Writer.Partition.Topic, Outcome: now.Of(pauses)))
+            .ToLookup(writer => IsExpectedStop(writer.Topic, writer.Outcome), writer => writer.Outcome.Fate);
+        return (ProbeCuts.HoldAt(soFar, at) || byIsExpected[true].Any())
+            && byIsExpected[false].All(fate => fate == WriteFate.CarriedOn)
             && (!OpenOutcomes.SeesQuorum(soFar) || now.Of(soFar.QuorumSeries).Fate == WriteFate.CarriedOn);
+
+        bool IsExpectedStop(string topic, WriteOutcome outcome) =>
+            outcome.IsRuledOut || (outcome.Fate == WriteFate.Stopped && soFar.Scenario.Expect.MayStop.HasTopic(topic));
     }
 }

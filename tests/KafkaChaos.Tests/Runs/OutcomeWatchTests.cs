@@ -1,6 +1,7 @@
 using KafkaChaos.Checking;
 using KafkaChaos.Clusters;
 using KafkaChaos.Histories;
+using KafkaChaos.Model;
 using KafkaChaos.Runs;
 using KafkaChaos.Tests.Outages;
 using NUnit.Framework;
@@ -48,6 +49,32 @@ internal sealed class OutcomeWatchTests
         var look = OutcomeWatch.Look(await SoFarAsync(19, recorded => recorded is SendOperation { Partition: 4 }), stalled);
 
         Assert.That(look, Is.EqualTo(stalled));
+    }
+
+    [TestCase("orders", true), TestCase("payments", false)]
+    public async Task Outcome_OutageThatNobodyPredicted_IsKnownIfTheScenarioAllowsIt(string allowed, bool isKnown)
+    {
+        var run = await StoredOutages.ReadAsync("broker-with-a-stalled-disk");
+        var scenario = run.Scenario with { Expect = run.Scenario.Expect with { MayStop = new MayStop { Topics = [allowed] } } };
+
+        var look = OutcomeWatch.Look(SoFar(run with { Scenario = scenario }, 29, _ => false), new(false, "orders/0"));
+
+        Assert.That(look.Holds, Is.EqualTo(isKnown), look.Seen);
+    }
+
+    [TestCase(1.5, 0, false), TestCase(0, 0.6, true)]
+    public async Task Outcome_OfASlowLink_IsOpenOnlyWhileTheBacklogGrows(double seconds, double growth, bool isOpen)
+    {
+        var run = await StoredOutages.ReadAsync("slow-follower-breaks-the-latency-goal");
+        var fault = run.History.Of<FaultRequested>().First().At;
+        var events = run.History.Events.Select(recorded => recorded is SendOperation send && send.Invoked > fault
+            ? send with { At = send.Invoked + TimeSpan.FromSeconds(seconds) + growth * (send.Invoked - fault) }
+            : recorded);
+        var slowed = run with { History = new History(events.OrderBy(recorded => recorded.At)) };
+
+        var open = OpenOutcomes.Of(SoFar(slowed, 8, _ => false), awaitsElections: false);
+
+        Assert.That(open.Contains("ticker falls further behind"), Is.EqualTo(isOpen));
     }
 
     private static async Task<Trial> SoFarAsync(int secondsAfterKill, Func<HistoryEvent, bool> isMissing)
