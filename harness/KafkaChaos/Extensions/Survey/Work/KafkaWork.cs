@@ -14,6 +14,7 @@ internal sealed class KafkaWork(ICluster cluster, Func<ClientLaunch, JavaWork> c
     private readonly LastingGroups _lasting = new();
     private JavaWork? _java;
     private bool _hasLastingTopic;
+    private bool _hasAllTopics;
 
     private bool HasTransactions => _abilities.WhyNoTransactions is null;
 
@@ -99,9 +100,10 @@ internal sealed class KafkaWork(ICluster cluster, Func<ClientLaunch, JavaWork> c
         {
             // A broker that has died stays in the list until its session ends.
             part.Until($"{round.Running.Count} brokers", () => $"{round.Admin.GetMetadata(round.Timeout).Brokers.Count} brokers");
-            if (!_hasLastingTopic)
+            if (!_hasAllTopics)
             {
                 CreateTopics(round, part);
+                _hasAllTopics = true;
             }
 
             found = (
@@ -111,15 +113,20 @@ internal sealed class KafkaWork(ICluster cluster, Func<ClientLaunch, JavaWork> c
         return found;
     }
 
-    // Kafka creates its own topics when a client first looks for a coordinator.
+    // Kafka creates its own topics when a client first looks for a coordinator. If that one is still loading, all of
+    // this is repeated.
     private void CreateTopics(KafkaRound round, WorkPart part)
     {
         const string Name = KafkaRound.LastingTopic;
         using var producer = HasTransactions ? round.Producer(new() { TransactionalId = Name }) : null;
         using var consumer = round.Consumer(Name);
-        var replicas = (short)round.Brokers.Count;
-        round.Create(part, new() { Name = Name, NumPartitions = KafkaRound.LastingPartitions, ReplicationFactor = replicas });
-        _hasLastingTopic = true;
+        if (!_hasLastingTopic)
+        {
+            var replicas = (short)round.Brokers.Count;
+            round.Create(part, new() { Name = Name, NumPartitions = KafkaRound.LastingPartitions, ReplicationFactor = replicas });
+            _hasLastingTopic = true;
+        }
+
         consumer.Committed([new(Name, 0)], round.Timeout);
         producer?.InitTransactions(round.Timeout);
 
