@@ -9,7 +9,7 @@ load:
     billing: { group: billing }
 steps:
   - { after: 3s, as: outage, power-off: { zone: c } }
-  - { when: writes-succeed, within: 60s, power-on: { same-as: outage } }
+  - { when: writes-as-predicted, within: 60s, power-on: { same-as: outage } }
   - { when: full-in-sync, within: 2m, wipe: { zone: c, only: kafka } }
   - { when: full-in-sync, within: 2m, add-broker: { zone: d } }
   - { when: full-in-sync, within: 2m, reassign: { zone: [a, b, d] } }
