@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Net;
 using System.Net.Sockets;
 using Confluent.Kafka;
+using Confluent.Kafka;
 using KafkaChaos.Histories;
 using KafkaChaos.Model;
 using KafkaChaos.Workloads;
@@ -44,6 +45,18 @@ public sealed class FinalReadTests
         var history = _recorder.Snapshot();
         Assert.That(history.Of<ReadRecord>().Select(read => read.Sequence), Is.EquivalentTo(Enumerable.Range(0, 8)));
         Assert.That(history.Of<ReadEnded>().Select(end => (end.StartOffset, end.EndOffset, end.Position, end.EndAfter)), Is.EqualTo(Enumerable.Repeat((0L, 4L, 4L, (long?)4L), 2)));
+    }
+
+    [Test]
+    public async Task EndAfterTheRead_FirstRequestTimesOut_IsAskedForAgain()
+    {
+        using var brokers = new PlayedBrokers();
+        await brokers.WriteAsync("t", 0, 0);
+        brokers.AnswerListOffsets(ErrorCode.NoError, ErrorCode.NoError, ErrorCode.RequestTimedOut);
+
+        await new FinalRead(brokers.Bootstrap, Of(1), _recorder).RunAsync(TimeSpan.FromMinutes(1), CancellationToken.None);
+
+        Assert.That(_recorder.Snapshot().Of<ReadEnded>().Single().EndAfter, Is.EqualTo(1));
     }
 
     [Test, SecondTier]

@@ -1,4 +1,7 @@
+using System.Diagnostics;
 using System.Globalization;
+using System.Reflection;
+using System.Runtime.InteropServices;
 using Confluent.Kafka;
 using KafkaChaos.Histories;
 
@@ -18,7 +21,29 @@ internal sealed class PlayedBrokers : IDisposable
         Bootstrap = string.Join(",", admin.GetMetadata(TimeSpan.FromSeconds(5)).Brokers.Select(broker => string.Create(CultureInfo.InvariantCulture, $"{broker.Host}:{broker.Port}")));
     }
 
+    private delegate nint GetCluster(nint client);
+
+    private delegate void PushErrors(nint cluster, short apiKey, nint count, int[] errors);
+
     public string Bootstrap { get; }
+
+    /// <summary>Sets the errors of the next requests for offsets.</summary>
+    /// <remarks>Confluent.Kafka has no call for this, so it goes to the copy of librdkafka that it has loaded.</remarks>
+    public void AnswerListOffsets(params IReadOnlyList<ErrorCode> errors)
+    {
+        const short ListOffsets = 2;
+        using var process = Process.GetCurrentProcess();
+        var module = process.Modules.Cast<ProcessModule>()
+            .First(loaded => loaded.ModuleName.Contains("librdkafka", StringComparison.Ordinal));
+        var library = NativeLibrary.Load(module.FileName);
+        var property = typeof(Handle).GetProperty("LibrdkafkaHandle", BindingFlags.Instance | BindingFlags.NonPublic)!;
+        var client = (SafeHandle)property.GetValue(_producer.Handle)!;
+        var cluster = Export<GetCluster>("rd_kafka_handle_mock_cluster")(client.DangerousGetHandle());
+        var push = Export<PushErrors>("rd_kafka_mock_push_request_errors_array");
+        push(cluster, ListOffsets, errors.Count, [.. errors.Select(error => (int)error)]);
+
+        T Export<T>(string name) => Marshal.GetDelegateForFunctionPointer<T>(NativeLibrary.GetExport(library, name));
+    }
 
     public Task WriteAsync(string topic, int partition, long sequence) =>
         _producer.ProduceAsync(new TopicPartition(topic, partition), new() { Value = RecordValue.Write("p", sequence, 100) });
