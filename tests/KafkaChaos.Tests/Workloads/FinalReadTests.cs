@@ -2,7 +2,6 @@ using System.Diagnostics;
 using System.Net;
 using System.Net.Sockets;
 using Confluent.Kafka;
-using Confluent.Kafka;
 using KafkaChaos.Histories;
 using KafkaChaos.Model;
 using KafkaChaos.Workloads;
