@@ -25,7 +25,7 @@ internal sealed class PlainLines(Scenario scenario, bool isVerbose)
 
     public IEnumerable<string> Add(HistoryEvent recorded)
     {
-        _wait = recorded is FaultRequested ? null : recorded as StillWaiting ?? _wait;
+        _wait = recorded as StillWaiting ?? _wait;
         return _story.Add(recorded)
             .Where(told => isVerbose || told.Brief is not null)
             .Select(told => Line(told.At, isVerbose ? told.Text : told.Brief!));
