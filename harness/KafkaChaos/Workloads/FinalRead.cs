@@ -40,13 +40,6 @@ internal sealed class FinalRead
 
         // Those that were read in time are asked again though others took all of it.
         var after = await ends.EndsAsync(LogEnds.RequestTimeout, token);
-        if (logs.Keys.Except(after.Keys).ToList() is [_, ..] unanswered)
-        {
-            // A new controller moves leaders back after 5 s, which is often now, and a request can then go unanswered.
-            using var anew = new LogEnds(_access, unanswered);
-            after = after.Concat(await anew.EndsAsync(Remains(), token)).ToDictionary();
-        }
-
         foreach (var (partition, reach) in logs)
         {
             Keep(new ReadEnded(partition.Topic, partition.Partition.Value, began, reach.Low, reach.High, reach.Position)

@@ -19,6 +19,9 @@ internal sealed class LogEnds(ClusterAccess access, IReadOnlyList<TopicPartition
         .SetLogHandler((_, _) => { })
         .Build();
 
+    private readonly Lock _lock = new();
+    private Task _refresh = Task.CompletedTask;
+
     public LogEnds(ClusterAccess access, Topology topology)
         : this(access, [.. PartitionsOf.Topics(topology.Topics)])
     {
@@ -33,7 +36,15 @@ internal sealed class LogEnds(ClusterAccess access, IReadOnlyList<TopicPartition
     /// <summary>The offsets behind the last records, of every partition whose leader answers within <paramref name="patience"/>.</summary>
     public Task<Dictionary<TopicPartition, long>> EndsAsync(TimeSpan patience, CancellationToken token) => AskAsync(OffsetSpec.Latest(), patience, token);
 
-    public void Dispose() => _client.Dispose();
+    public void Dispose()
+    {
+        // A canceled caller comes here while a refresh may be inside the native client.
+        lock (_lock)
+        {
+            _refresh.Wait();
+            _client.Dispose();
+        }
+    }
 
     // All at once, each in a request of its own: one that is silent delays no other.
     private async Task<Dictionary<TopicPartition, long>> AskAsync(OffsetSpec what, TimeSpan patience, CancellationToken token)
@@ -77,7 +88,29 @@ internal sealed class LogEnds(ClusterAccess access, IReadOnlyList<TopicPartition
         {
             var answers = (refused as ListOffsetsException)?.Result.ResultInfos ?? [];
             var errors = answers.Select(answer => answer.TopicPartitionOffsetError.Error.Code).Append(refused.Error.Code);
+            await (errors.Contains(ErrorCode.FencedLeaderEpoch) ? RefreshLeadersAsync(timeout) : Task.CompletedTask);
             return (null, errors.Any(OfMovingLeader.Contains));
+        }
+    }
+
+    // librdkafka keeps a leader epoch that was fenced until its cache expires. One request serves all partitions.
+    private Task RefreshLeadersAsync(TimeSpan timeout)
+    {
+        lock (_lock)
+        {
+            return _refresh = _refresh.IsCompleted ? OwnThread.RunAsync(() => RefreshLeaders(timeout)) : _refresh;
+        }
+    }
+
+    private void RefreshLeaders(TimeSpan timeout)
+    {
+        try
+        {
+            _client.GetMetadata(timeout);
+        }
+        catch (KafkaException)
+        {
+            // The next request is fenced again, and its partition stays without an answer.
         }
     }
 }

@@ -1,7 +1,6 @@
 using System.Diagnostics;
 using System.Net;
 using System.Net.Sockets;
-using Confluent.Kafka;
 using KafkaChaos.Histories;
 using KafkaChaos.Model;
 using KafkaChaos.Workloads;
@@ -47,15 +46,17 @@ public sealed class FinalReadTests
     }
 
     [Test]
-    public async Task EndAfterTheRead_FirstRequestTimesOut_IsAskedForAgain()
+    public async Task LogEnds_AfterAnElection_AreAskedForWithTheNewLeaderEpoch()
     {
         using var brokers = new PlayedBrokers();
         await brokers.WriteAsync("t", 0, 0);
-        brokers.AnswerListOffsets(ErrorCode.NoError, ErrorCode.NoError, ErrorCode.RequestTimedOut);
+        using var ends = new LogEnds(brokers.Bootstrap, Of(1));
+        await ends.EndsAsync(LogEnds.RequestTimeout, CancellationToken.None);
+        brokers.Elect("t", 0);
 
-        await new FinalRead(brokers.Bootstrap, Of(1), _recorder).RunAsync(TimeSpan.FromMinutes(1), CancellationToken.None);
+        var after = await ends.EndsAsync(LogEnds.RequestTimeout, CancellationToken.None);
 
-        Assert.That(_recorder.Snapshot().Of<ReadEnded>().Single().EndAfter, Is.EqualTo(1));
+        Assert.That(after.Values, Is.EqualTo([1]));
     }
 
     [Test, SecondTier]

@@ -23,15 +23,15 @@ internal sealed class PlayedBrokers : IDisposable
 
     private delegate nint GetCluster(nint client);
 
-    private delegate void PushErrors(nint cluster, short apiKey, nint count, int[] errors);
+    private delegate int SetLeader(nint cluster, string topic, int partition, int broker);
 
     public string Bootstrap { get; }
 
-    /// <summary>Sets the errors of the next requests for offsets.</summary>
+    /// <summary>Elects the broker anew, which raises the partition's leader epoch.</summary>
     /// <remarks>Confluent.Kafka has no call for this, so it goes to the copy of librdkafka that it has loaded.</remarks>
-    public void AnswerListOffsets(params IReadOnlyList<ErrorCode> errors)
+    public void Elect(string topic, int partition)
     {
-        const short ListOffsets = 2;
+        const int OnlyBroker = 1;
         using var process = Process.GetCurrentProcess();
         var module = process.Modules.Cast<ProcessModule>()
             .First(loaded => loaded.ModuleName.Contains("librdkafka", StringComparison.Ordinal));
@@ -39,8 +39,7 @@ internal sealed class PlayedBrokers : IDisposable
         var property = typeof(Handle).GetProperty("LibrdkafkaHandle", BindingFlags.Instance | BindingFlags.NonPublic)!;
         var client = (SafeHandle)property.GetValue(_producer.Handle)!;
         var cluster = Export<GetCluster>("rd_kafka_handle_mock_cluster")(client.DangerousGetHandle());
-        var push = Export<PushErrors>("rd_kafka_mock_push_request_errors_array");
-        push(cluster, ListOffsets, errors.Count, [.. errors.Select(error => (int)error)]);
+        Export<SetLeader>("rd_kafka_mock_partition_set_leader")(cluster, topic, partition, OnlyBroker);
 
         T Export<T>(string name) => Marshal.GetDelegateForFunctionPointer<T>(NativeLibrary.GetExport(library, name));
     }
