@@ -15,9 +15,6 @@ internal sealed class ServiceScenarios
     private const int MaxPartitions = 12;
     private const int MaxReplicas = 3;
 
-    // The cluster gets this much longer than its timeouts. The service then has its own limit.
-    private static readonly TimeSpan SlowFailover = TimeSpan.FromSeconds(60);
-
     // No layout can spare the service an outage that was made for it.
     private static readonly MayStop ServiceWaits = new() { Service = true, Layouts = [MayStop.AnyName] };
 
@@ -71,7 +68,7 @@ internal sealed class ServiceScenarios
     {
         get
         {
-            var limit = LayoutWaits.Failover(_topology, isSilent: true, hasBrokers: true) + SlowFailover;
+            var limit = LayoutWaits.Failover(_topology, isSilent: true, hasBrokers: true) + LayoutWaits.SlowFailover;
             return $"when: writes-as-predicted, within: {StepWaits.Text(limit).Value}";
         }
     }

@@ -5,8 +5,6 @@ namespace KafkaChaos.Tool;
 /// <summary>A batch that compares layouts by the loss of each of their sites. Each run passes if what is predicted for its layout comes true.</summary>
 internal static class Spread
 {
-    private static readonly TimeSpan SlowFailover = TimeSpan.FromSeconds(60);
-
     /// <param name="items">The accident: a scenario whose steps name one site.</param>
     /// <param name="layouts">What it happens to.</param>
     /// <exception cref="ScenarioException">Nobody knows the sites of a layout.</exception>
@@ -55,10 +53,6 @@ internal static class Spread
         return page;
     }
 
-    /// <summary>Whether the plan promises that every topic can be written after that loss.</summary>
-    public static bool KeepsWriting(PlanRow loss) =>
-        loss.Quorum is null or { Answer: Answer.Yes } && loss.Topics.All(topic => topic.Writable.Answer == Answer.Yes);
-
     // A layout that runs with other releases than its own gets a column for each.
     private static string NameOf(Layout layout, Topology launched) =>
         string.Join(", ", launched.Releases.Except(layout.Read().Releases).Select(release => $"{release}").Prepend(layout.Name));
@@ -90,7 +84,7 @@ internal static class Spread
         }
 
         var waits = new LayoutWaits(item.Read.Required, topology);
-        var failover = waits.Limit(SlowFailover);
+        var failover = waits.Limit(LayoutWaits.SlowFailover);
         return
             from loss in Plans.OfLosses(topology, Acks.All).Rows
             where loss is { Kind: LossKind.Single, Unit: Unit.Domain, Nodes.Count: > 0 }

@@ -51,7 +51,8 @@ internal sealed record SpreadColumn(string Name, Topology Topology, Plan Plan, I
     public bool MayLose => SiteLosses.Any(loss => loss.Topics.Any(topic => topic.LostByPowerLoss.Answer != Answer.No));
 
     /// <summary>Whether its plan fails to promise that writing goes on without each site.</summary>
-    public bool MayStop => SiteLosses.Any(loss => !Spread.KeepsWriting(loss));
+    public bool MayStop => SiteLosses.Any(loss =>
+        loss.Quorum is { Answer: not Answer.Yes } || loss.Topics.Any(topic => topic.Writable.Answer != Answer.Yes));
 
     public SpreadSite Worst => Sites.MaxBy(site =>
         (site.Lost, site.HasProvedStop, site.HasProvedQuorumLoss, site.Waits, !site.KeepsQuorum, site.Runs.Count == 0, site.Pauses.DefaultIfEmpty().Max()))!;

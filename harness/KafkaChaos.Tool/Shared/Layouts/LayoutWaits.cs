@@ -3,6 +3,9 @@ namespace KafkaChaos.Tool;
 /// <summary>The waits of a scenario on a layout whose timeouts are longer than those that it was written for.</summary>
 internal sealed class LayoutWaits
 {
+    /// <summary>The time that a wait for a failover allows beyond the cluster's timeouts.</summary>
+    public static readonly TimeSpan SlowFailover = TimeSpan.FromSeconds(60);
+
     private readonly TimeSpan _tooShortForFailover;
     private readonly TimeSpan _outageGrowth;
     private readonly TimeSpan _limitGrowth;

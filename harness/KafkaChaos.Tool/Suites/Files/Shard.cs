@@ -1,6 +1,4 @@
 using System.Globalization;
-using System.Security.Cryptography;
-using System.Text;
 
 namespace KafkaChaos.Runs;
 
@@ -48,15 +46,8 @@ internal sealed record Shard(int Number, int Count, string Fingerprint, IReadOnl
         }
 
         var assignments = suite.Select(item => new ShardAssignment(item.Name, shards[item.Name]));
-        return new(number, count, FingerprintOf(suite.SelectMany(item => item.HiddenTexts)), [.. assignments]);
+        return new(number, count, SuiteFingerprint.Of(suite.SelectMany(item => item.HiddenTexts)), [.. assignments]);
     }
 
     public bool Includes(BatchItem item) => Assignments.Contains(new ShardAssignment(item.Name, Number));
-
-    /// <summary>Changes with any of the texts, and with the build of KafkaChaos.</summary>
-    public static string FingerprintOf(IEnumerable<string> texts)
-    {
-        var text = string.Join('\0', texts.Prepend(RunEnvironment.ToolVersion));
-        return Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
-    }
 }

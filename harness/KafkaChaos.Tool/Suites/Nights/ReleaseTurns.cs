@@ -76,6 +76,6 @@ internal sealed class ReleaseTurns(
         // A failure that is no longer accepted must show at once.
         var accepted = item.Known.Where(known => today <= known.Until).SelectMany(known => known.Checks)
             .Concat(item.AllowedBugs.Select(bug => bug.Id));
-        return Shard.FingerprintOf([.. item.HiddenTexts, .. images, .. accepted]);
+        return SuiteFingerprint.Of([.. item.HiddenTexts, .. images, .. accepted]);
     }
 }

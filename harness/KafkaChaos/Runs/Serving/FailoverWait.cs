@@ -37,7 +37,7 @@ internal sealed class FailoverWait
     public async Task WaitAsync(CancellationToken token)
     {
         var recorder = _observers.Recorder;
-        var electionsEnd = recorder.Snapshot().Faults.Open.Max(fault => fault.Settled) + _limit;
+        var electionsEnd = OpenOutcomes.Since(SoFar()) + _limit;
 
         // A stall may begin only when a session ends, and then gets the time of a failover, too.
         if (electionsEnd + _limit - recorder.Now is not { Ticks: > 0 } left)
@@ -58,9 +58,10 @@ internal sealed class FailoverWait
         async Task<Look> PollAsync(CancellationToken timeout)
         {
             await polls.WaitForNextTickAsync(timeout);
-            var soFar = new Trial(_scenario, recorder.Snapshot(), _scenario.Expect);
-            var undecided = OpenOutcomes.Of(soFar, awaitsElections: recorder.Now < electionsEnd).FirstOrDefault();
+            var undecided = OpenOutcomes.Of(SoFar(), awaitsElections: recorder.Now < electionsEnd).FirstOrDefault();
             return new(undecided is null, undecided ?? "");
         }
     }
+
+    private Trial SoFar() => new(_scenario, _observers.Recorder.Snapshot(), _scenario.Expect);
 }
