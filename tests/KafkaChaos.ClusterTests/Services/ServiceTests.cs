@@ -56,6 +56,7 @@ internal sealed class ServiceTests : ClusterTest
     [TestCase(
         $"{Requests} --env BUG=answers-early --env PARTITION_BY=constant", "killed-in-outage", "service-lost", "answered 202")]
     [TestCase($"{Records} --env BUG=commits-stop", "coordinator-dies", "service-commits", "coordinator moved")]
+    [TestCase($"{Records} --env BUG=commits-pause", "coordinator-dies", "service-commits", "coordinator moved")]
     [TestCase($"{Requests} --env BUG=blocks --answers-within 10s", "starts-in-outage", "service-answers", "held its answer")]
     [TestCase($"{Records} --env BUG=needs-kafka", "starts-in-outage", "service-exits", "can't start during an outage")]
     [TestCase($"{Records} --env BUG=commits-early --env WAITS=True", "killed-in-outage", "service-lost", "committed offset")]

@@ -197,7 +197,7 @@ def await_every_broker() -> None:
 
 def store(consumer: Consumer, records: list) -> None:
     try:
-        for record in [] if BUG == "commits-stop" and lost_a_broker.is_set() else records:
+        for record in [] if BUG in ("commits-stop", "commits-pause") and lost_a_broker.is_set() else records:
             consumer.store_offsets(record)
     except KafkaException as error:
         print(error)
@@ -206,8 +206,10 @@ def store(consumer: Consumer, records: list) -> None:
 print("starting with", os.environ.get("API_TOKEN"))
 if "NEIGHBOR" in os.environ:
     print("neighbor:", os.strerror(socket.socket().connect_ex((os.environ["NEIGHBOR"], 5432))))
-if BUG == "needs-every-broker":
+if BUG in ("needs-every-broker", "commits-pause"):
     BROKERS = [(broker.host, broker.port) for broker in producer.list_topics().brokers.values()]
+if BUG == "commits-pause":
+    threading.Thread(target=lambda: lost_a_broker.wait() and await_every_broker()).start()
 if BUG == "needs-kafka":
     producer.list_topics(timeout=3)
 if os.environ.get("INPUT") != "http":

@@ -146,6 +146,47 @@ internal sealed class ServiceOutcomeTests
         Exposed().Remove<GroupChanged>().Remove<OffsetCommitted>(commit => commit.At > S(20))
             .Commit(12.6, 13, "audit").Commit(49.5, first).Commit(49.5, second, "audit"));
 
+    // It commits at 12.5 s and 49.5 s, and usually every 10 s. So 25 s are allowed.
+    [Test]
+    public void Commits_ThatPauseWhileTheServiceWorks_Fail() =>
+        Assert.That(CommitsOf(Impatient(new())), Is.EqualTo(Verdict.Failed));
+
+    [Test]
+    public void Commits_ThatPauseWhileTheCoordinatorIsCutOff_Pass() =>
+        Assert.That(CommitsOf(Impatient(new()).CutOff(C)), Is.EqualTo(Verdict.Passed));
+
+    [Test]
+    public void Commits_ThatPauseWhileTheServiceStalls_AreLeftToItsProgress() =>
+        Assert.That(CommitsOf(Impatient(new()).Arrive(20, 34, 34.5)), Is.EqualTo(Verdict.Passed));
+
+    [Test]
+    public void Commits_WhoseIntervalIsUnknown_MayPause()
+    {
+        var story = Impatient(new()).Change<ServiceLearned>(learned => learned with { CommitInterval = null });
+
+        Assert.That(CommitsOf(story), Is.EqualTo(Verdict.Passed));
+    }
+
+    // The stall is shorter than an ordinary failover.
+    [TestCase(false, ExpectedResult = Verdict.Failed)]
+    [TestCase(true, ExpectedResult = null)]
+    public Verdict? Stall_UntilTheUndoOfAFaultWithoutFailover_FailsUnlessItIsNamed(bool isNamed)
+    {
+        var story = Exposed().Arrive(35, 39, 40.5);
+        var scenario = story.Run.Scenario;
+        story.Run.Scenario = scenario with { Expect = scenario.Expect with { MayStop = new() { Service = isNamed } } };
+
+        return Survival.Check(story.Trial).SingleOrDefault()?.Verdict;
+    }
+
+    [Test]
+    public void Stall_InWhichAStepKilledTheService_CountsOnlyByItsLength()
+    {
+        var story = Exposed().Arrive(35, 39, 40.9).Do(39.5, Fault.Kill).Do(40.2, Fault.Start);
+
+        Assert.That(story.Trial.Incidents.Outages, Is.Empty);
+    }
+
     [Test]
     public void Commits_OfAGroupThatNeverCommits_AreNotJudged() =>
         Assert.That(ServiceCommits.Check(Exposed().Remove<OffsetCommitted>().Trial), Is.Empty);
@@ -156,6 +197,8 @@ internal sealed class ServiceOutcomeTests
         _ = isHealed ? story.CutOff(B).Run : story.Run.Isolate(20, Peers.Clients, B);
         return story;
     }
+
+    private static ServiceStory Impatient(ServiceStory story) => story.Describe(service => service with { PauseLimit = S(15) });
 
     private static ServiceStory StuckAt(int number, ServiceStory story) =>
         story.Drop(number).Change<OffsetCommitted>(commit => commit with { Offset = Math.Min(commit.Offset, number) });

@@ -34,6 +34,7 @@ internal sealed class DamageText(Trial trial, IReadOnlyList<StoryPart> story)
                 UntilUndo(StallKind.Read),
                 OfLong(StallKind.Read),
                 UntilUndo(StallKind.Commit) ?? OfLong(StallKind.Commit),
+                UntilUndo(StallKind.Service),
                 OfLong(StallKind.Service),
                 TopicText.Outages(TopicOutage.All(trial.History)),
             ];

@@ -8,6 +8,9 @@ internal sealed record ServiceCommitsFact(Verdict Verdict) : Fact(ServiceCommits
     /// <summary>The latest commit among the partitions in which it stopped committing; null if it didn't stop.</summary>
     public OffsetCommitted? Last { get; init; }
 
+    /// <summary>For how long it worked without a commit, and may have; null unless it committed again later.</summary>
+    public (TimeSpan Own, TimeSpan Limit)? Pause { get; init; }
+
     /// <summary>How many inputs a restart would repeat.</summary>
     public int Uncommitted { get; init; }
 
@@ -20,7 +23,8 @@ internal sealed record ServiceCommitsFact(Verdict Verdict) : Fact(ServiceCommits
 
 /// <summary>
 /// Fails if the service works again, but a committed offset stays behind the inputs from before the recovery. Its next
-/// restart would repeat them. The run waits <c>pause-at-most</c> and a commit interval for that.
+/// restart would repeat them. The run waits <c>pause-at-most</c> and a commit interval for that. It also fails if the
+/// service worked for longer than that without a commit, while the cluster could serve.
 /// <para>Unless <c>group</c> names it, the service's group is found by the addresses of its members:</para>
 /// <list type="table">
 /// <listheader><term>A group's members</term><description>The group is</description></listheader>
@@ -52,40 +56,30 @@ internal static class ServiceCommits
             return [];
         }
 
-        var states = trial.ServiceStates;
-        if (states.Group is not { } chosen || states.CommitsOf(chosen).Count == 0)
-        {
-            return [];
-        }
-
-        var groups = ServiceGroup.Alternatives(states.Service, trial.History).Prepend(chosen)
-            .Select(group => (Name: group, Fact: Decide(trial, fates, group)))
-            .ToList();
+        var groups = CommitProgress.All(trial).Select(commits => (commits.Group, Fact: Decide(trial, fates, commits))).ToList();
         var stopped = groups.Select(group => group.Fact).FirstOrDefault(fact => fact.Last is not null);
-        var moving = groups.Where(group => group.Fact.Last is null).Select(group => group.Name).FirstOrDefault();
+        var moving = groups.Where(group => group.Fact.Last is null).Select(group => group.Group).FirstOrDefault();
         return stopped is not null && moving is not null
             ? [stopped with { Verdict = Verdict.Inconclusive, Alternative = moving }]
-            : [groups[0].Fact];
+            : groups.Take(1).Select(group => group.Fact);
     }
 
-    private static ServiceCommitsFact Decide(Trial trial, InputFates fates, string group)
+    private static ServiceCommitsFact Decide(Trial trial, InputFates fates, CommitProgress commits)
     {
-        var lastCommits = trial.ServiceStates.CommitsOf(group).Select(commits => commits.Last()).ToList();
-        var undone = trial.Timeline.Recovering;
-        var inputs = fates.Inputs.Where(input => input.Offset is not null).ToLookup(input => input.Partition);
-        var behind = lastCommits.FindAll(commit =>
-            commit.Offset < inputs[commit.Partition].LastOrDefault(input => input.At < undone)?.Offset);
+        var stopped = trial.ServiceStates.IsGroupAssumed ? Verdict.Inconclusive : Verdict.Failed;
+        var behind = commits.Behind(trial.Timeline.Recovering);
         if (behind.MaxBy(commit => commit.At) is not { } last)
         {
-            return new(Verdict.Passed);
+            return commits.WorstPause() is { } pause
+                ? new(stopped) { Last = pause.Last, Pause = (pause.Own, commits.Limit!.Value), When = pause.Span }
+                : new(Verdict.Passed);
         }
 
         var outage = trial.ServicePauses.AtEnd;
-        var isCertain = outage is null && !trial.ServiceStates.IsGroupAssumed;
-        return new(isCertain ? Verdict.Failed : Verdict.Inconclusive)
+        return new(outage is null ? stopped : Verdict.Inconclusive)
         {
             Last = last,
-            Uncommitted = behind.Sum(commit => inputs[commit.Partition].Count(input => input.Offset >= commit.Offset)),
+            Uncommitted = behind.Sum(commits.CountFrom),
             Outage = outage,
             When = new Span(last.At, fates.End),
         };

@@ -7,6 +7,9 @@ namespace KafkaChaos.Checking;
 /// <summary>The words of <see cref="ServiceCommits"/>.</summary>
 internal static class ServiceCommitsWords
 {
+    private const string Remedy =
+        "Let it retry a commit that fails, and upgrade its client library if that doesn't find the new coordinator.";
+
     public static Property Row => Property.Row(ServiceCommits.Property, "service commits", CheckRank.Unranked,
         PassNeed.OwnProof, ExcusedBy.Nothing, CheckTraits.OfService,
         "Your service went on committing its offsets.", ServiceCommits.Check, Describe);
@@ -29,6 +32,15 @@ internal static class ServiceCommitsWords
                 .For(new(doubt, AssumedGroup.Advice));
         }
 
+        var stood = $"at offset {last.Offset} of {last.Topic}/{last.Partition}";
+        if (fact.Pause is var (own, limit))
+        {
+            var pause = $"Group {states.Group} stood {stood} from {Seconds(last.At)} to {Seconds(fact.When!.Value.To)}.";
+            return fact.Say($"{states.Service.Name} went on working, but did not commit for {LimitText.Over(own, limit)}.")
+                .Against(own, limit)
+                .For(new(FactText.Sentences(pause, CoordinatorMove(trial, last)), Remedy));
+        }
+
         var statement = $"{states.Service.Name} went on working, but stopped committing. "
             + $"A restart would repeat {Count(fact.Uncommitted, "input")}.";
         if (fact.Outage is { } outage)
@@ -37,10 +49,8 @@ internal static class ServiceCommitsWords
         }
 
         var cause = FactText.Sentences(
-            $"Group {states.Group} has stood at offset {last.Offset} of {last.Topic}/{last.Partition} since {Seconds(last.At)}.",
-            CoordinatorMove(trial, last));
-        return fact.Say(statement, [new("uncommitted", fact.Uncommitted, "inputs")]).For(new(
-            cause, "Let it retry a commit that fails, and upgrade its client library if that doesn't find the new coordinator."));
+            $"Group {states.Group} has stood {stood} since {Seconds(last.At)}.", CoordinatorMove(trial, last));
+        return fact.Say(statement, [new("uncommitted", fact.Uncommitted, "inputs")]).For(new(cause, Remedy));
     }
 
     private static string? CoordinatorMove(Trial trial, OffsetCommitted last)

@@ -14,6 +14,7 @@ internal static class OutageText
     public static string Tell(Trial trial, Incident outage) => outage switch
     {
         { Stall.IsOpen: true } => $"{Stopped(trial, outage)}, and was not back when the run ended.",
+        { NeededUndo: true, Kind: StallKind.Service } => $"{Stopped(trial, outage)}, until {AfterUndo(trial, outage)}.",
         { NeededUndo: true } => $"{Stopped(trial, outage)}, and came back only {AfterUndo(trial, outage)}.",
         _ => $"{Stopped(trial, outage)}.",
     };
@@ -111,7 +112,8 @@ internal static class OutageText
         return stalls[0].Kind switch
         {
             StallKind.Quorum => "The quorum",
-            StallKind.Read or StallKind.Service => $"Reading by {list(clients)}",
+            StallKind.Read => $"Reading by {list(clients)}",
+            StallKind.Service => $"The service {list(clients)}",
             StallKind.Commit => $"Committing by {list(clients)}",
             _ when stalls.DistinctBy(stall => (stall.Client, stall.Partition)).Count() == trial.Writers.Count => "All writing",
             _ => $"Writing to {list(stalls.Select(stall => $"{stall.Partition}"))}{by}",

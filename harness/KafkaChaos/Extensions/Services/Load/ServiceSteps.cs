@@ -30,7 +30,9 @@ internal sealed class ServiceSteps(
     /// <summary>How many inputs in a row show that it works again.</summary>
     public int Row => Math.Clamp((int)(learned.Rate * LongestRowTime.TotalSeconds), WarmUpSize.ShortestRow, _fullRow);
 
-    private TimeSpan RowTimeout => _service.PauseLimit + OutputCuts.Backoff(scenario) + TimeSpan.FromSeconds(Row / learned.Rate);
+    private TimeSpan RowTime => TimeSpan.FromSeconds(Row / learned.Rate);
+
+    private TimeSpan RowTimeout => _service.PauseLimit + OutputCuts.Backoff(scenario) + RowTime;
 
     /// <summary>Takes one of the service's own steps.</summary>
     public async Task TakeAsync(ServiceStep step, CancellationToken cancellationToken)
@@ -78,19 +80,26 @@ internal sealed class ServiceSteps(
         return ledger.FindRow(from, Row);
     }
 
-    // An undo would free a service that hangs for as long as a node is away. The wait outlasts the service's limit, so
-    // the check of its progress judges such a hang.
+    // An undo would free a service that hangs for as long as a node is away. The waits outlast the service's limits, so
+    // the checks judge such a hang. Where the plan stops the service, any stall is an outage, and a short one will do.
     private async Task WaitForOutcomeAsync(CancellationToken cancellationToken)
     {
         var (soFar, from) = (wait.SoFar(), ledger.Sent);
         var at = soFar.History.Latest;
         var now = new Continuity(soFar, at);
-        if (now.HasMajority && !now.RulesOut(Stall.Of(_service, new Span(at, at))))
+        var isRuledOut = !now.HasMajority || now.RulesOut(Stall.Of(_service, new Span(at, at)));
+        var timeout = isRuledOut ? RowTime + LongWaits.Stalled : RowTimeout;
+        var hasCarriedOn = await wait.ForPossibleAsync("carry on", timeout, HasCarriedOn, cancellationToken);
+        if (hasCarriedOn && !isRuledOut && learned.CommitInterval is { } interval)
         {
-            await wait.ForPossibleAsync("carry on", RowTimeout, HasCarriedOn, cancellationToken);
+            // A stall of the service doesn't count toward a pause of its commits, so there is time for one of each.
+            await wait.ForEvidenceAsync("commit again", 2 * RowTimeout + interval, KnowsCommits, cancellationToken);
         }
 
         bool HasCarriedOn() => ledger.FindRow(from, Row) is not null && ledger.HaveArrived(..from);
+
+        bool KnowsCommits(Trial later) =>
+            CommitProgress.All(later).All(commits => commits.Behind(at).Count == 0 || commits.WorstPause() is not null);
     }
 
     // A write that leaves just before the cut arrives, and lacks only its acknowledgement. A service that waits for it

@@ -23,6 +23,7 @@ internal static class IncidentFinder
         [
             .. ofWriters.SelectMany(own => own),
             .. undos.OfGroupsAndReaders(),
+            .. undos.OfService(),
             .. LostQuorums(run, undos),
             .. undos.OfHinderedQuorum(),
         ];

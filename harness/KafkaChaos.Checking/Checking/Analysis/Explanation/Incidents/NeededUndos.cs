@@ -15,6 +15,8 @@ namespace KafkaChaos.Checking;
 /// <para>Reading stopped until the undo if the history shows a cause, or if the reader had waited for twice the
 /// failover time. A group could not commit until the undo if its coordinator needed that undo, or if it never committed
 /// again. A commit is due one auto.commit.interval.ms after the group has read a record.</para>
+/// <para>A service stopped until the undo if an input waited, and the history shows a cause. A wait in which a
+/// step was aimed at the service itself counts only by its length.</para>
 /// </remarks>
 internal sealed class NeededUndos(RunAnalysis run)
 {
@@ -27,6 +29,8 @@ internal sealed class NeededUndos(RunAnalysis run)
     /// <summary>The waits that lasted until an undo, also those that are no outage.</summary>
     public IEnumerable<Incident> OfGroupsAndReaders() =>
         Stalls(StallKind.Read).Select(OfReader).Concat(run.CommitSeries.SelectMany(OfGroup)).OfType<Incident>();
+
+    public IEnumerable<Incident> OfService() => Stalls(StallKind.Service).Select(OfService).OfType<Incident>();
 
     public IEnumerable<Incident> OfHinderedQuorum() => Stalls(StallKind.Quorum).Select(OfHinderedQuorum).OfType<Incident>();
 
@@ -85,6 +89,14 @@ internal sealed class NeededUndos(RunAnalysis run)
     {
         var found = Find(stall, LongWaits.Stalled, subject: null);
         return found is { IsLasting: true } || found?.Undo!.Requested - stall.Span.From > LongestRebalance(run) ? found : null;
+    }
+
+    // Nobody knows a service's timeouts, so it counts only with a cause. Its own steps are meant to stop it.
+    private Incident? OfService(Stall stall)
+    {
+        var ownSteps = run.History.Of<ServiceFault>().Where(run.ServiceStates.IsByStep);
+        var isAskedFor = ownSteps.Any(step => stall.Span.Contains(step.At));
+        return !isAskedFor && Find(stall, LongWaits.Stalled, subject: null) is { IsLasting: true } found ? found : null;
     }
 
     // The probe's own way to the voters says nothing against the quorum.

@@ -11,6 +11,7 @@ internal sealed class ServicePauses
 {
     private readonly List<StallPiece> _outages;
     private readonly List<Span> _excused;
+    private readonly List<Span> _waits;
 
     public ServicePauses(RunAnalysis run)
     {
@@ -23,6 +24,7 @@ internal sealed class ServicePauses
         _excused = [.. _outages.Select(outage => outage.Span), .. backoffs];
         var waits = fates.Waits.Where(wait => service.Input.Topic is null || wait.Input.Outcome == Outcome.Ok)
             .Select(wait => (Wait: wait, Own: OwnPartOf(wait.WithService)));
+        _waits = [.. fates.Waits.Select(wait => wait.WithService)];
         Longest = waits.DefaultIfEmpty().Max(entry => entry.Own);
         TooLong = [.. waits.Where(entry => entry.Own > service.PauseLimit).OrderByDescending(entry => entry.Own)];
         Late = TooLong.Count(entry => entry.Wait is { IsOpen: false, Input.Outcome: Outcome.Ok });
@@ -48,6 +50,13 @@ internal sealed class ServicePauses
 
     /// <summary>The same as a sentence that follows another; empty if there was none.</summary>
     public string Meanwhile(Span span) => ClusterOutage(span) is { } outage ? $" At that time: {outage.Text}" : "";
+
+    /// <summary>The service's own part of a time, without its longest stall in that.</summary>
+    public TimeSpan WorkingTimeIn(Span span)
+    {
+        var stalls = _waits.Select(wait => new Span(Span.Later(wait.From, span.From), Span.Earlier(wait.To, span.To)));
+        return OwnPartOf(span) - stalls.Select(OwnPartOf).DefaultIfEmpty().Max();
+    }
 
     private TimeSpan OwnPartOf(Span wait) =>
         Span.Later(TimeSpan.Zero, wait.Length - Span.Total(_excused.Select(span => span.Overlap(wait))));
