@@ -56,7 +56,8 @@ internal sealed class ServiceTests : ClusterTest
     [TestCase(
         $"{Requests} --env BUG=answers-early --env PARTITION_BY=constant", "killed-in-outage", "service-lost", "answered 202")]
     [TestCase($"{Records} --env BUG=commits-stop", "coordinator-dies", "service-commits", "coordinator moved")]
-    [TestCase($"{Records} --env BUG=commits-pause", "coordinator-dies", "service-commits", "coordinator moved")]
+    [TestCase(
+        $"{Records} --env BUG=commits-pause --env COMMIT_SECONDS=15", "coordinator-dies", "service-commits", "coordinator moved")]
     [TestCase($"{Requests} --env BUG=blocks --answers-within 10s", "starts-in-outage", "service-answers", "held its answer")]
     [TestCase($"{Records} --env BUG=needs-kafka", "starts-in-outage", "service-exits", "can't start during an outage")]
     [TestCase($"{Records} --env BUG=commits-early --env WAITS=True", "killed-in-outage", "service-lost", "committed offset")]
@@ -77,6 +78,15 @@ internal sealed class ServiceTests : ClusterTest
 
         var failed = judgement.Findings.Where(finding => finding.Verdict == Verdict.Failed);
         Assert.That(failed.Select(finding => finding.Property), Is.EqualTo(["service-progress"]), judgement.ToString());
+    }
+
+    [Test]
+    [OnlyWithAll]
+    public async Task Service_ThatCommitsOnlyAfterManyInputs_GetsThemAndPasses()
+    {
+        var judgement = await Service.JudgeAsync("coordinator-dies", 0, $"{Records} --env COMMIT_RECORDS=300");
+
+        Assert.That(judgement.Findings.Single(finding => finding.Property == "service-commits").Verdict, Is.EqualTo(Verdict.Passed));
     }
 
     [Test]

@@ -1,4 +1,5 @@
 """Relays records or HTTP requests to the topic "shipped", or to a database. BUG plants one of the usual bugs."""
+import itertools
 import json
 import os
 import socket
@@ -17,6 +18,7 @@ DATABASE_PORT = int(os.environ.get("DATABASE_PORT", 5432))
 HTTP_PORT = int(os.environ.get("HTTP_PORT", 8080))
 SECONDS_PER_INPUT = float(os.environ.get("SECONDS_PER_INPUT", 0))
 COMMIT_SECONDS = float(os.environ.get("COMMIT_SECONDS", 1))
+COMMIT_RECORDS = int(os.environ.get("COMMIT_RECORDS", 0))
 WAITS = os.environ.get("WAITS") == "True"
 FILTERS = os.environ.get("FILTERS") == "True"
 RECORDS = int(os.environ.get("RECORDS", 1))
@@ -34,6 +36,7 @@ STARTED = time.monotonic()
 producer = Producer({**KAFKA, "message.timeout.ms": GIVES_UP_SECONDS * 1000})
 lost_a_broker = threading.Event()
 one_at_a_time = threading.Lock()
+stored = itertools.count(1)
 
 
 def work() -> None:
@@ -146,7 +149,7 @@ def join() -> Consumer:
         "heartbeat.interval.ms": 1000,
         "allow.auto.create.topics": True,
         "auto.commit.interval.ms": int(COMMIT_SECONDS * 1000),
-        "enable.auto.commit": COMMIT_SECONDS > 0,
+        "enable.auto.commit": COMMIT_SECONDS > 0 and not COMMIT_RECORDS,
         "enable.auto.offset.store": BUG == "commits-early",
         "error_cb": lambda error: error.code() == KafkaError._TRANSPORT and lost_a_broker.set(),
     })
@@ -199,6 +202,8 @@ def store(consumer: Consumer, records: list) -> None:
     try:
         for record in [] if BUG in ("commits-stop", "commits-pause") and lost_a_broker.is_set() else records:
             consumer.store_offsets(record)
+            if COMMIT_RECORDS and next(stored) % COMMIT_RECORDS == 0:
+                consumer.commit(asynchronous=False)
     except KafkaException as error:
         print(error)
 

@@ -55,7 +55,8 @@ internal sealed class LineOracle(RawRun run, TimeSpan at, string text, TimeSpan 
         (new(@"got the delayed records of (\S+)$"), (line, part) =>
             line.Saw<ConsumedRecord>(got => $"{got.Topic}/{got.Partition}" == part[1])),
         (new(@"^(\S+) committed again$"), (line, part) =>
-            line.Saw<GroupCommit>(commit => commit.Group == part[1] && commit.Outcome == Outcome.Ok)),
+            line.Saw<GroupCommit>(commit => commit.Group == part[1] && commit.Outcome == Outcome.Ok)
+            || line.Saw<OffsetCommitted>(commit => commit.Group == part[1])),
         (new(@"passed on the delayed input$"), (line, _) => line.Saw<ServiceOutput>(_ => true)),
         (new(@"when the (?:load|run) ended$"), (line, _) =>
             !line.Run.All<FaultRequested>().Any(request => request.At > line.Now)),

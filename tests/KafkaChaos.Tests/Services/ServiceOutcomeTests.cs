@@ -160,11 +160,19 @@ internal sealed class ServiceOutcomeTests
         Assert.That(CommitsOf(Impatient(new()).Arrive(20, 34, 34.5)), Is.EqualTo(Verdict.Passed));
 
     [Test]
-    public void Commits_WhoseIntervalIsUnknown_MayPause()
+    public void Commits_WhoseIntervalIsUnknown_GetTheTimeOfAWarmUp()
     {
         var story = Impatient(new()).Change<ServiceLearned>(learned => learned with { CommitInterval = null });
 
-        Assert.That(CommitsOf(story), Is.EqualTo(Verdict.Passed));
+        Assert.That(CommitProgress.All(story.Trial).Single().Limit, Is.EqualTo(S(15 + 90)));
+    }
+
+    [Test]
+    public void Commits_ThatNeededAnUndoWhileInputsArrived_AreAnOutage()
+    {
+        var outage = new ServiceStory().CutOff(C).Trial.Incidents.Outages.Single();
+
+        Assert.That((outage.Kind, outage.Stall.Client, outage.NeededUndo), Is.EqualTo((StallKind.Commit, Name, true)));
     }
 
     // The stall is shorter than an ordinary failover.

@@ -70,7 +70,7 @@ internal sealed class StallExplainer
                 causes.Add(piece);
             }
 
-            var wait = piece.IsExplained || piece.Blocker.IsLasting || stall.Kind == StallKind.Service
+            var wait = piece.IsExplained || piece.Blocker.IsLasting || stall.IsOfService
                 ? null
                 : waits.Of(piece.Span, causes.LastOrDefault(), LastUnresponsive(causes));
             explained.Add(piece with { Blocker = wait ?? WithHint(piece) });

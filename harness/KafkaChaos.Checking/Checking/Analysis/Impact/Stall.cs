@@ -41,8 +41,11 @@ internal sealed record Stall(StallKind Kind, string Client, PartitionName? Parti
     /// <summary>Null unless a producer waited.</summary>
     public ProducerLoad? Producer { get; init; }
 
-    /// <summary>Null unless a reader waited, or a group that commits.</summary>
+    /// <summary>Null unless a reader of the load waited, or its group for a commit.</summary>
     public ConsumerLoad? Consumer { get; init; }
+
+    /// <summary>Whether the team's service waited, for an output or for a commit.</summary>
+    public bool IsOfService => this is { Kind: StallKind.Service } or { Kind: StallKind.Commit, Consumer: null };
 
     /// <summary>A summary tells the first by this order. Readers and the probe wait in the wake of writers.</summary>
     public (int Kind, TimeSpan Brevity) Urgency => (RankOfKind, -Span.Length);

@@ -24,7 +24,8 @@ internal sealed record ServiceCommitsFact(Verdict Verdict) : Fact(ServiceCommits
 /// <summary>
 /// Fails if the service works again, but a committed offset stays behind the inputs from before the recovery. Its next
 /// restart would repeat them. The run waits <c>pause-at-most</c> and a commit interval for that. It also fails if the
-/// service worked for longer than that without a commit, while the cluster could serve.
+/// service worked for longer than that without a commit, while the cluster could serve. If the warm-up didn't see the
+/// interval, it counts as 90 s, or as <c>pause-at-most</c> if that is longer.
 /// <para>Unless <c>group</c> names it, the service's group is found by the addresses of its members:</para>
 /// <list type="table">
 /// <listheader><term>A group's members</term><description>The group is</description></listheader>
@@ -70,8 +71,8 @@ internal static class ServiceCommits
         var behind = commits.Behind(trial.Timeline.Recovering);
         if (behind.MaxBy(commit => commit.At) is not { } last)
         {
-            return commits.WorstPause() is { } pause
-                ? new(stopped) { Last = pause.Last, Pause = (pause.Own, commits.Limit!.Value), When = pause.Span }
+            return commits.LongPauses().MaxBy(found => found.Own) is { } pause
+                ? new(stopped) { Last = pause.Last, Pause = (pause.Own, commits.Limit), When = pause.Span }
                 : new(Verdict.Passed);
         }
 

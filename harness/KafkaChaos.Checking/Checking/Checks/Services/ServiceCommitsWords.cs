@@ -36,7 +36,8 @@ internal static class ServiceCommitsWords
         if (fact.Pause is var (own, limit))
         {
             var pause = $"Group {states.Group} stood {stood} from {Seconds(last.At)} to {Seconds(fact.When!.Value.To)}.";
-            return fact.Say($"{states.Service.Name} went on working, but did not commit for {LimitText.Over(own, limit)}.")
+            var worked = $"{states.Service.Name} worked without a commit for {LimitText.Over(own, limit)}";
+            return fact.Say($"{worked}, while the cluster could serve.")
                 .Against(own, limit)
                 .For(new(FactText.Sentences(pause, CoordinatorMove(trial, last)), Remedy));
         }

@@ -57,7 +57,7 @@ internal sealed class NamedOutages(Trial trial)
     private static MayStop NameOf(Stall stall) => stall.Kind switch
     {
         StallKind.Quorum => new() { Quorum = true },
-        StallKind.Service => new() { Service = true },
+        _ when stall.IsOfService => new() { Service = true },
         StallKind.Read or StallKind.Commit =>
             new() { Consumers = [stall.Consumer?.Group ?? stall.Consumer?.Name ?? stall.Client] },
         _ => new() { Topics = [stall.Partition!.Topic] },

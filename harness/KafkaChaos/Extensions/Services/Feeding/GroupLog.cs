@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using KafkaChaos.Histories;
 using KafkaChaos.Probing;
 
@@ -17,14 +16,11 @@ internal sealed class GroupLog(
     private const short ClassicGroup = 2;
     private const short ConsumerMember = 5;
 
-    private readonly ConcurrentDictionary<(string Group, string Topic, int Partition), long> _offsets = [];
+    private readonly Dictionary<(string Group, string Topic, int Partition), long> _offsets = [];
     private readonly Dictionary<string, (bool HasMembers, string? Owner)> _states = [];
 
     // By group and member. A classic group has all of its members in one record, and so under one empty name.
     private readonly Dictionary<string, Dictionary<string, List<string>>> _addresses = [];
-
-    public long? OffsetOf(string group, string topic, int partition) =>
-        _offsets.TryGetValue((group, topic, partition), out var offset) ? offset : null;
 
     /// <param name="key">Begins with the record's type.</param>
     /// <param name="value">Null if the key was deleted.</param>
@@ -57,7 +53,7 @@ internal sealed class GroupLog(
 
     private void SetOffset(string group, string topic, int partition, long offset)
     {
-        if (OffsetOf(group, topic, partition) != offset)
+        if (!_offsets.TryGetValue((group, topic, partition), out var last) || last != offset)
         {
             recorder.Record(new OffsetCommitted(group, topic, partition, offset) { At = recorder.Now });
             _offsets[(group, topic, partition)] = offset;

@@ -31,9 +31,6 @@ internal sealed class ServiceLoad : IWorkload, IDisposable
     // The first input of the row that arrived after the recovery, and when that row was complete.
     private (int First, TimeSpan At)? _worksAgain;
 
-    // The offsets that the group's commits must pass: those of the last inputs before the cluster had recovered.
-    private List<(string Group, int Partition, long Offset)> _due = [];
-
     public ServiceLoad(
         Scenario scenario,
         ICluster cluster,
@@ -99,11 +96,12 @@ internal sealed class ServiceLoad : IWorkload, IDisposable
         await _operator.UndoAsync(cancellationToken);
         _search.Interrupt();
         _ledger.Settle();
-        _due = [.. DueCommits(_recorder.Snapshot())];
+        var recovered = _recorder.Now;
         if (await Steps!.WaitForRowAsync(cancellationToken) is { } first)
         {
             _ledger.RecordRow(first, Steps.Row);
             _worksAgain = (first, _recorder.Now);
+            await Steps.WaitForCommitsAsync(recovered, TimeSpan.Zero, cancellationToken);
             await new FilterSearch(_service, _learned!, _ledger, _wait).RunAsync(first, cancellationToken);
         }
     }
@@ -166,25 +164,11 @@ internal sealed class ServiceLoad : IWorkload, IDisposable
             return;
         }
 
-        var interval = ServiceGroup.CommitInterval(_learned!.Group, _recorder.Snapshot());
-        var commitTimeout = _service.PauseLimit + (_learned.CommitInterval ?? interval ?? _warmUp.Timeout);
-        await Task.WhenAll(
-            _wait.ForDueAsync("finish its last outputs", _service.PauseLimit, HasHadItsTime, cancellationToken),
-            _wait.ForDueAsync("make its last commits", commitTimeout, HasAllCommits, cancellationToken));
+        await _wait.ForDueAsync("finish its last outputs", _service.PauseLimit, HasHadItsTime, cancellationToken);
 
         // The search for a filter counts toward the time of the older inputs.
         bool HasHadItsTime() => HasAllOutputs() || (_recorder.Now - row.At >= _service.PauseLimit && _ledger.HaveArrived(row.First..));
     }
 
     private bool HasAllOutputs() => _ledger.HaveArrived(..);
-
-    private bool HasAllCommits() => _due.TrueForAll(due => CommittedOn(due.Group, due.Partition) >= due.Offset);
-
-    private IEnumerable<(string Group, int Partition, long Offset)> DueCommits(History history) =>
-        from name in ServiceGroup.Alternatives(_service, history).Prepend(ServiceGroup.Of(_service, history)).OfType<string>()
-        from last in _ledger.LastOffsets
-        where CommittedOn(name, last.Key) is not null
-        select (name, last.Key, last.Value);
-
-    private long? CommittedOn(string group, int partition) => _groups.OffsetOf(group, _service.Input.Topic!, partition);
 }

@@ -80,6 +80,16 @@ internal sealed class ServiceSteps(
         return ledger.FindRow(from, Row);
     }
 
+    /// <summary>Waits while inputs still come, because a service may commit only after so many of them.</summary>
+    /// <param name="due">The inputs from before this time need a commit.</param>
+    /// <param name="extraTime">Beyond the limit for its commits.</param>
+    /// <param name="cancellationToken">Ends the wait.</param>
+    public Task WaitForCommitsAsync(TimeSpan due, TimeSpan extraTime, CancellationToken cancellationToken) => wait.ForEvidenceAsync(
+        "commit its inputs",
+        CommitProgress.LimitOf(_service, learned) + extraTime,
+        soFar => CommitProgress.All(soFar).All(commits => commits.IsDecided(due)),
+        cancellationToken);
+
     // An undo would free a service that hangs for as long as a node is away. The waits outlast the service's limits, so
     // the checks judge such a hang. Where the plan stops the service, any stall is an outage, and a short one will do.
     private async Task WaitForOutcomeAsync(CancellationToken cancellationToken)
@@ -90,16 +100,13 @@ internal sealed class ServiceSteps(
         var isRuledOut = !now.HasMajority || now.RulesOut(Stall.Of(_service, new Span(at, at)));
         var timeout = isRuledOut ? RowTime + LongWaits.Stalled : RowTimeout;
         var hasCarriedOn = await wait.ForPossibleAsync("carry on", timeout, HasCarriedOn, cancellationToken);
-        if (hasCarriedOn && !isRuledOut && learned.CommitInterval is { } interval)
+        if (hasCarriedOn && !isRuledOut)
         {
             // A stall of the service doesn't count toward a pause of its commits, so there is time for one of each.
-            await wait.ForEvidenceAsync("commit again", 2 * RowTimeout + interval, KnowsCommits, cancellationToken);
+            await WaitForCommitsAsync(at, RowTimeout, cancellationToken);
         }
 
         bool HasCarriedOn() => ledger.FindRow(from, Row) is not null && ledger.HaveArrived(..from);
-
-        bool KnowsCommits(Trial later) =>
-            CommitProgress.All(later).All(commits => commits.Behind(at).Count == 0 || commits.WorstPause() is not null);
     }
 
     // A write that leaves just before the cut arrives, and lacks only its acknowledgement. A service that waits for it

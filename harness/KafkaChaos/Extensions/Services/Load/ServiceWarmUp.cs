@@ -32,7 +32,7 @@ internal sealed class ServiceWarmUp(
     public int Row => _size.Row;
 
     /// <summary>How long it may take for each thing that is learned. No longer commit interval is found.</summary>
-    public TimeSpan Timeout => _service.StartLimit;
+    private TimeSpan Timeout => _service.StartLimit;
 
     private string? Group => ServiceGroup.Of(_service, recorder.Snapshot());
 

@@ -15,8 +15,8 @@ namespace KafkaChaos.Checking;
 /// <para>Reading stopped until the undo if the history shows a cause, or if the reader had waited for twice the
 /// failover time. A group could not commit until the undo if its coordinator needed that undo, or if it never committed
 /// again. A commit is due one auto.commit.interval.ms after the group has read a record.</para>
-/// <para>A service stopped until the undo if an input waited, and the history shows a cause. A wait in which a
-/// step was aimed at the service itself counts only by its length.</para>
+/// <para>A service stopped until the undo if an input or a commit waited, and the history shows a cause. A wait in
+/// which a step was aimed at the service itself counts only by its length.</para>
 /// </remarks>
 internal sealed class NeededUndos(RunAnalysis run)
 {
@@ -30,7 +30,18 @@ internal sealed class NeededUndos(RunAnalysis run)
     public IEnumerable<Incident> OfGroupsAndReaders() =>
         Stalls(StallKind.Read).Select(OfReader).Concat(run.CommitSeries.SelectMany(OfGroup)).OfType<Incident>();
 
-    public IEnumerable<Incident> OfService() => Stalls(StallKind.Service).Select(OfService).OfType<Incident>();
+    // A service that can't commit may work on until its session ends, so its inputs don't show every outage.
+    public IEnumerable<Incident> OfService()
+    {
+        var ofInputs = Stalls(StallKind.Service).Select(OfService).OfType<Incident>().ToList();
+        var commits = run.InputFates is null || run.ServiceStates.IsGroupAssumed ? [] : CommitProgress.All(run).Take(1);
+        var gaps =
+            from undo in _undos
+            where !ofInputs.Exists(outage => outage.Span.Contains(undo.Requested))
+            from ofGroup in commits
+            select ofGroup.GapAt(undo.Requested);
+        return ofInputs.Concat(gaps.OfType<Stall>().Select(OfService).OfType<Incident>());
+    }
 
     public IEnumerable<Incident> OfHinderedQuorum() => Stalls(StallKind.Quorum).Select(OfHinderedQuorum).OfType<Incident>();
 

@@ -1,4 +1,5 @@
 using KafkaChaos.Histories;
+using KafkaChaos.Model;
 
 namespace KafkaChaos.Checking;
 
@@ -19,8 +20,11 @@ internal sealed class CommitProgress(RunAnalysis run, string group)
 
     public string Group => group;
 
-    /// <summary>The longest own pause that is allowed; null if the warm-up didn't learn how often it commits.</summary>
-    public TimeSpan? Limit { get; } = run.Scenario.Service!.PauseLimit + run.ServiceStates.Learned?.CommitInterval;
+    public TimeSpan Limit { get; } = LimitOf(run.Scenario.Service!, run.ServiceStates.Learned);
+
+    /// <summary>The longest own pause that is allowed. An unknown interval may be as long as a warm-up looks for one.</summary>
+    public static TimeSpan LimitOf(TeamService service, ServiceLearned? learned) =>
+        service.PauseLimit + (learned?.CommitInterval ?? service.StartLimit);
 
     /// <summary>For each group that may be the service's, the likeliest first. Empty if that one never commits.</summary>
     public static IReadOnlyList<CommitProgress> All(RunAnalysis run)
@@ -45,9 +49,29 @@ internal sealed class CommitProgress(RunAnalysis run, string group)
     /// <summary>How many inputs a restart from this commit would repeat.</summary>
     public int CountFrom(OffsetCommitted commit) => _inputs[commit.Partition].Count(input => input.Offset >= commit.Offset);
 
-    /// <returns>Null unless one is over the <see cref="Limit"/>.</returns>
-    public CommitPause? WorstPause() =>
-        _commits.SelectMany(PausesIn).Where(pause => pause.Own > Limit).MaxBy(pause => pause.Own);
+    /// <summary>Those over the <see cref="Limit"/>.</summary>
+    public IEnumerable<CommitPause> LongPauses() => _commits.SelectMany(PausesIn).Where(pause => pause.Own > Limit);
+
+    /// <summary>Whether the inputs from before that time are committed, or have waited too long for that.</summary>
+    public bool IsDecided(TimeSpan time)
+    {
+        var behind = Behind(time);
+        return behind.Count == 0 || LongPauses().Any(pause => behind.Contains(pause.Last));
+    }
+
+    /// <summary>The time between the commits before and after a moment.</summary>
+    /// <returns>Null if there was none before, or if the group's coordinator is unknown.</returns>
+    public Stall? GapAt(TimeSpan at)
+    {
+        var byIsLater = _commits.SelectMany(commits => commits).ToLookup(commit => commit.At > at, commit => commit.At);
+        if (!byIsLater[false].Any() || Coordinators.OfGroup(run, group) is not { } offsets)
+        {
+            return null;
+        }
+
+        var gap = new Span(byIsLater[false].Max(), byIsLater[true].DefaultIfEmpty(_fates.End).Min());
+        return Stall.Of(run.Scenario.Service!, gap) with { Kind = StallKind.Commit, Client = group, Partition = offsets };
+    }
 
     private IEnumerable<CommitPause> PausesIn(IEnumerable<OffsetCommitted> commits)
     {
