@@ -176,7 +176,7 @@ internal sealed class FoundSettings
         var isPlausible = long.TryParse(value, out _) || setting.Table.Expected(setting.BaseName, value, null) is null;
         var isHarmless = setting.Known is { IsPassword: false }
             && isPlausible && !Expressions.Is(value) && !Credentials.IsMatch(value);
-        var isKept = isClass || isHarmless || OfAuthorizer.IsMatch($"{setting}");
+        var isKept = isClass || isHarmless || OfAuthorizer.IsMatch(setting.Line);
         return isKept && StatedSettingReader.IsValue(value) ? setting : setting with { Value = null };
     }
 

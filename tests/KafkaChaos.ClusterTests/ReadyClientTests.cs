@@ -29,7 +29,7 @@ public sealed class ReadyClientTests : ClusterTest
         Assert.That(run.Judge().Groups, Has.Count.EqualTo(libraries.Count));
     }
 
-    [TestCase("import sys; print('no route to {topic}'); sys.exit(3)", "exit code 3. Its last lines: no route to orders")]
+    [TestCase("import sys; print('no route to {topic}'); sys.exit(3)", "exit code 3. Its last lines: no *** to orders")]
     [TestCase("while True: print('x' * 9999)", "flooded its output")]
     public async Task OwnImage_ThatMisbehaves_FailsTheRunWithItsLastLines(string script, string told)
     {

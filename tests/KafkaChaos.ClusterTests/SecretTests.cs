@@ -17,7 +17,7 @@ internal sealed class SecretTests : ClusterTest
           zones: { a: { zookeeper: 2 }, b: { zookeeper: 1 } }
           zookeeper:
             version: 3.9.4
-            settings: { tickTime: 500, ssl.keyStore.password: MARKER-keystore, ssl.trustStore.password: LEADER }
+            settings: { tickTime: 500, ssl.keyStore.password: MARKER-keystore, ssl.trustStore.password: LEADER, ssl.mode: zebra }
             image:
               name: IMAGE
               env: { VENDOR_TOKEN: MARKER-token, JAVA_TOOL_OPTIONS: -Dvault.token=MARKER-option -Dcopy=MARKER-token }
@@ -67,10 +67,33 @@ internal sealed class SecretTests : ClusterTest
         AssertLogsButNoMarker(RunFolder);
     }
 
+    [Test]
+    public async Task Service_WithAPlainWordInAllItsOptions_HasItOnlyInItsOwnLogs()
+    {
+        var service = new PlantedService(Runs);
+        string[] marked =
+        [
+            "--env", "MODE=zebra", "--header", "Mode=zebra", "--key", "zebra-{id}", "--set-up", "echo zebra",
+            "--template", """{"id": "{id}", "mode": "zebra"}""", "--only", "coordinator-dies", "--verbose",
+        ];
+
+        using var tool = await service.StartAsync(PlantedService.Compose, $"{PlantedService.Records} --output shipped", marked);
+
+        Assert.That(await tool.ExitAsync(), Is.Zero, tool.Output);
+        Assert.That(tool.Output, Does.Contain("echo ***").And.Not.Contain("zebra"));
+        Assert.That(FilesWith("zebra").Select(Path.GetFileName), Is.EqualTo(["shipping.set-up.log"]));
+        var run = Directory.GetDirectories(service.Results, "*coordinator-dies").Single();
+        var (_, verdict) = await ToolProcess.RunAsync("check", run, "--format", "json");
+        Assert.That(verdict.Trim(), Is.EqualTo((await File.ReadAllTextAsync(Path.Combine(run, "verdict.json"))).Trim()));
+    }
+
+    private IEnumerable<string> FilesWith(string word) => Directory.EnumerateFiles(Runs, "*", SearchOption.AllDirectories)
+        .Where(file => File.ReadAllText(file).Contains(word, StringComparison.Ordinal));
+
     private void AssertLogsButNoMarker(string run)
     {
-        var files = Directory.EnumerateFiles(Runs, "*", SearchOption.AllDirectories);
-        Assert.That(files.Where(file => File.ReadAllText(file).Contains(Marker, StringComparison.Ordinal)), Is.Empty);
+        Assert.That(FilesWith(Marker), Is.Empty);
+        Assert.That(FilesWith("zebra").Where(file => !file.EndsWith(".log", StringComparison.Ordinal)), Is.Empty);
         Assert.That(File.ReadAllText(Path.Combine(run, "logs/zookeeper-b-1.log")), Does.Contain("-Dvault.token=*** -Dcopy=***"));
         Assert.That(File.ReadAllText(Path.Combine(run, "configuration/zookeeper-b-1/zoo.cfg")), Does.Contain("trustStore.password=***"));
     }

@@ -70,5 +70,5 @@ internal static class Terminal
     }
 
     // A question leaves the cursor behind its last sign and a blank.
-    private static bool IsWaiting(StringBuilder screen) => screen is [.., ']' or '?' or '.', ' '];
+    private static bool IsWaiting(StringBuilder screen) => screen is [.., ']' or '?' or '.', ' '] or [.., 'i', 'n', ':', ' '];
 }

@@ -7,7 +7,7 @@ namespace KafkaChaos.Histories;
 /// <summary>Hides secrets in an event before it is recorded, so that a run judges what <c>check</c> will read.</summary>
 internal sealed class EventRedaction(KnownSecrets secrets)
 {
-    private static readonly byte[] Hidden = System.Text.Encoding.UTF8.GetBytes(KnownSecrets.Hidden);
+    private static readonly byte[] Hidden = System.Text.Encoding.UTF8.GetBytes(Harmless.Hidden);
 
     // These quote a program or a command. Other texts are names, by which checks match events.
     private static readonly string[] Quotes =
@@ -27,6 +27,17 @@ internal sealed class EventRedaction(KnownSecrets secrets)
 
     public HistoryEvent Of(HistoryEvent recorded)
     {
+        recorded = recorded switch
+        {
+            ClientStarted client => client with { Settings = Harmless.Settings(client.Settings) },
+            ClusterDescribed cluster => cluster with
+            {
+                ZooKeeper = Harmless.Settings(cluster.ZooKeeper),
+                Kafka = Harmless.Settings(cluster.Kafka),
+                Producer = Harmless.Settings(cluster.Producer),
+            },
+            _ => recorded,
+        };
         if (secrets.IsEmpty || recorded is ReadRecord or ConsumedRecord)
         {
             return recorded;
@@ -49,12 +60,8 @@ internal sealed class EventRedaction(KnownSecrets secrets)
     {
         string text => secrets.Hide(text),
         IReadOnlyList<string> texts => texts.Select(secrets.Hide).ToList(),
-        IReadOnlyDictionary<string, string> settings => settings.ToDictionary(setting => setting.Key, HideSetting),
+        IReadOnlyDictionary<string, string> settings =>
+            settings.ToDictionary(setting => setting.Key, setting => secrets.Hide(setting.Key, setting.Value)),
         _ => value,
     };
-
-    private string HideSetting(KeyValuePair<string, string> setting) =>
-        SecretPatterns.IsSecretSetting(setting.Key) && SecretPatterns.IsLiteral(setting.Value)
-            ? KnownSecrets.Hidden
-            : secrets.HideCertain(setting.Value);
 }

@@ -79,16 +79,22 @@ internal static class ExitError
     /// <summary>The beginning of an error in one line, without the secrets that it or the settings have.</summary>
     public static string Excerpt(string error, Topology topology)
     {
+        var text = SafeText.Line(PlaceNames.Translate(WithoutSettings(error, topology), topology.Nodes)).TrimEnd('.', ' ');
+        return text.Length > MaxLength ? text[..MaxLength] : text;
+    }
+
+    /// <summary>A node's error may quote the value that a plug-in has refused.</summary>
+    public static string WithoutSettings(string error, Topology topology)
+    {
         var secrets = new KnownSecrets();
-        secrets.AddText("", error);
-        IReadOnlyDictionary<string, string>?[] settings = [topology.Kafka?.Settings, topology.ZooKeeper?.Settings];
-        foreach (var (name, value) in settings.SelectMany(all => all ?? Enumerable.Empty<KeyValuePair<string, string>>()))
+        var all = topology.Nodes.Select(node => node.Settings).Concat([topology.Kafka?.Settings, topology.ZooKeeper?.Settings]);
+        foreach (var setting in all.SelectMany(OriginalSettings.List).Where(setting => !Harmless.IsSetting(setting.Name, setting.Value!)))
         {
-            secrets.AddSetting(name, value);
+            secrets.AddVariable(setting.Name, setting.Value!);
+            secrets.AddWords(setting.Value!);
         }
 
-        var text = SafeText.Line(PlaceNames.Translate(secrets.Hide(error), topology.Nodes)).TrimEnd('.', ' ');
-        return text.Length > MaxLength ? text[..MaxLength] : text;
+        return secrets.HideInQuote(error);
     }
 
     // By the pattern that every node is given (LogConfiguration), which ends with the logger's name.

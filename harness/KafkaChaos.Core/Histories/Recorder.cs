@@ -140,7 +140,7 @@ internal sealed class Recorder : IAsyncDisposable
     /// <param name="send">Its times, and what it came to.</param>
     internal void Record(in RecordOrigin of, RecordFields send)
     {
-        send.Error = send.Error is null ? null : Secrets.HideCertain(send.Error);
+        send.Error = send.Error is null ? null : Secrets.Hide(send.Error);
         lock (_lock)
         {
             if (_ended)

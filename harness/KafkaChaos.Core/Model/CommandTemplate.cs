@@ -73,7 +73,8 @@ internal sealed class CommandTemplate
         {
             null => "a quote is not closed",
             [] => "there is no command",
-            [var program, ..] when program.Exists(part => part.IsVariable) => "the program itself can't be a variable",
+            [var program, ..] when program.Exists(part => part.IsVariable && !VariableReferences.IsOwn(part.Text)) =>
+                "the program itself can't be a variable",
             [var program, ..] => objectionTo(program[0].Text),
         };
         return objection.Length == 0 ? new(text, words!) : null;

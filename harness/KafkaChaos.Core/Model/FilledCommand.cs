@@ -8,6 +8,7 @@ internal sealed class FilledCommand(IReadOnlyList<string> words, string text, IR
 {
     public IReadOnlyList<string> Words => words;
 
+    /// <summary>For the journal and <c>heal.txt</c>, and never for a message.</summary>
     public string Text => text;
 
     /// <summary>Puts the names of the variables in place of their values, in what the command printed.</summary>
@@ -17,5 +18,5 @@ internal sealed class FilledCommand(IReadOnlyList<string> words, string text, IR
         .OrderByDescending(secret => secret.Value.Length)
         .Aggregate(output, (shown, secret) => shown.Replace(secret.Value.Trim(), $"${{{secret.Key}}}", StringComparison.Ordinal));
 
-    public override string ToString() => text;
+    public override string ToString() => Harmless.Command(text);
 }

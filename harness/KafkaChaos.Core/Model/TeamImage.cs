@@ -16,7 +16,7 @@ internal sealed record TeamImage(string Name)
     public IReadOnlyList<string> Jars { get; init; } = [];
 
     /// <summary>Variables that its containers get on top of the image's own.</summary>
-    public IReadOnlyDictionary<string, string> Environment { get; init; } = ImmutableDictionary<string, string>.Empty;
+    public IReadOnlyDictionary<string, PrivateText> Environment { get; init; } = ImmutableDictionary<string, PrivateText>.Empty;
 
     /// <summary>An image with a fixed name has only the old release, so the new one would lack its plug-ins.</summary>
     public bool HasEveryRelease => Name.Contains(VersionMark, StringComparison.Ordinal);

@@ -18,7 +18,7 @@ internal sealed record ReadResult(Scenario? Scenario, string Text, IReadOnlyList
     /// <summary>Those that its files have, or take from the environment.</summary>
     internal KnownSecrets Secrets { get; init; } = new();
 
-    /// <summary>The variables for secrets that a run of it needs, and that are not set.</summary>
+    /// <summary>The variables that a run of it needs, and that are not set.</summary>
     internal IReadOnlyList<string> MissingVariables { get; init; } = [];
 
     /// <summary>Whether the scenario names a topology for each metadata mode.</summary>
@@ -123,10 +123,9 @@ internal static class ScenarioReader
             (root, text) = (inlined, YamlText.Of(inlined));
         }
 
-        root = root is null ? null : reading.Secrets.Read(root, fillsIn: !reading.IsStored);
+        root = root is null ? null : reading.Secrets.Read(root);
         var read = root is null ? null : new RootReader(Path.GetFileNameWithoutExtension(reading.File)).Read(root, "", reading);
         var secrets = reading.Secrets.Complete(read?.Value.Topology);
-        reading.Secrets.RefuseInUndoCommands(reading.Problems);
 
         // Every report repeats the question.
         var scenario = reading.Problems.HasErrors || read is null ? null : read.Value with { Question = secrets.Hide(read.Value.Question) };
@@ -180,6 +179,7 @@ internal static class ScenarioReader
     private static TopologyRead ReadOwnTopology(YamlNode? root, Reading reading)
     {
         reading.OnlyPlanned = true;
+        root = root is null ? null : reading.Secrets.Read(root);
         var topology = root is null ? null : new TopologyReader().Read(root, "", reading);
         var existing = reading.Problems.HasErrors || topology is null ? null : topology.Value.AtLaunch with { Exists = true };
         return new TopologyRead(existing, null, reading.Problems.InOrder());

@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.RegularExpressions;
+using KafkaChaos.Model;
 using KafkaChaos.Scenarios;
 
 namespace KafkaChaos.Importing;
@@ -49,7 +50,7 @@ internal sealed class ComposeVariables(Func<string, string?> shell)
     /// <summary>Computes the value of a variable. If that is a secret, what follows a <c>$</c> in it is not noted.</summary>
     public string Guarded(string name, Func<string> compute)
     {
-        var known = Secret.IsMatch(name) ? Missing.ToList() : null;
+        var known = SecretPatterns.IsSecretName(name) ? Missing.ToList() : null;
         var value = compute();
         Missing.IntersectWith(known ?? (IEnumerable<string>)Missing);
         return value;
@@ -152,9 +153,6 @@ internal sealed class ComposeVariables(Func<string, string?> shell)
         RegexOptions.CultureInvariant | RegexOptions.Multiline);
 
     private static Regex OfNode => field ??= new("^(KAFKA|ZOO(KEEPER)?)_", RegexOptions.CultureInvariant);
-
-    private static Regex Secret => field ??= new(
-        "pass|pwd|secret|token|jaas|credential|key$", RegexOptions.CultureInvariant | RegexOptions.IgnoreCase);
 
     private static Regex Comment => field ??= new(@"\s#.*", RegexOptions.CultureInvariant);
 

@@ -36,7 +36,7 @@ internal sealed class ConfigDescriptions(DescribedConfigs found)
         // The first synonym is the one in effect.
         var deciding = settings.DistinctBy(setting => setting.Name)
             .Where(setting => Mention.Settings.Contains(setting.Name))
-            .Select(setting => setting.Topic is null ? $"{setting}" : $"--topic {setting.Topic} {setting}");
+            .Select(setting => setting.Topic is null ? setting.Line : $"--topic {setting.Topic} {setting.Line}");
         return string.Join(' ', deciding);
     }
 

@@ -27,7 +27,7 @@ internal sealed class PartSecrets
     public static bool IsSecret(FilePart part)
     {
         var isInList = part.Keys is [.., var parent, _] && Plural.IsMatch(parent);
-        var isCalledSo = (isInList || SecretPatterns.IsSecretVariable(part.Name)) && !OfPlaces.IsMatch(part.Name);
+        var isCalledSo = (isInList || SecretPatterns.IsSecretName(part.Name)) && !OfPlaces.IsMatch(part.Name);
 
         // JAAS names a password after its user.
         var isOfUser = part.Name.StartsWith("user_", StringComparison.Ordinal) && part.Value is ['"', ..];
@@ -41,14 +41,14 @@ internal sealed class PartSecrets
     /// <summary>The parts of a unit, with a mark in place of each secret.</summary>
     public IEnumerable<FilePart> Hide(FileUnit unit) => unit.Kind is "Secret" or "SealedSecret"
         ? unit.Parts.Select(OfSecretResource).DistinctBy(part => (string.Join('/', part.Keys), part.Value))
-        : unit.Parts.Select(part => part with { Value = IsSecret(part) ? KnownSecrets.Hidden : _known.HideCertain(part.Value) });
+        : unit.Parts.Select(part => part with { Value = IsSecret(part) ? Harmless.Hidden : _known.HideInLog(part.Value) });
 
     // A Secret may hold a whole server.properties. Below the kind and the name stand a section and its key.
     private static FilePart OfSecretResource(FilePart part) =>
         part.Keys is [_, _, "apiVersion" or "kind"] or [_, _, "metadata", "name" or "namespace"]
         || (KnownSettings.Kafka.Find(part.Name) is { IsPassword: false } && !IsSecret(part))
             ? part with { Value = KnownSecrets.HideOwn(part.Value) }
-            : new(part.Line, [.. part.Keys.Take(4)], KnownSecrets.Hidden);
+            : new(part.Line, [.. part.Keys.Take(4)], Harmless.Hidden);
 
     // The rules for pods have keys, and networks are private, but neither is a secret.
     private static Regex OfPlaces => field ??= new("^key$|topology.?key|LabelKeys|subnet|zone|cidr", RegexOptions.IgnoreCase);

@@ -5,6 +5,9 @@ internal static class Agreement
 {
     private const string Word = "yes";
 
+    /// <summary>Whether a person on a terminal gets the question. Only then may it show whole commands.</summary>
+    public static bool AsksPerson(bool isGiven) => !isGiven && !Console.IsInputRedirected && !Console.IsErrorRedirected;
+
     /// <param name="warning">What will be broken.</param>
     /// <param name="isGiven">Whether the user agreed by an option: then he is told all the same.</param>
     /// <param name="input">Gets the answer.</param>

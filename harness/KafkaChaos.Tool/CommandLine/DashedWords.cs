@@ -20,7 +20,7 @@ internal sealed record DashedWords(string[] Files, string[] Command)
     {
         if (Command is [var program, ..] && LinkedMachine.Current is null && ProblemOf(program) is { } problem)
         {
-            throw new ScenarioException([Problem.Of(program, problem)]);
+            throw new ScenarioException([Problem.Of(Harmless.Command(program), problem)]);
         }
 
         return this;

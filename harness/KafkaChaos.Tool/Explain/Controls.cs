@@ -87,7 +87,8 @@ internal sealed class Controls
         var hasSameSteps = steps.SequenceEqual(_written);
         var read = ScenarioVariant.Read(_first.Read, label, root =>
             Allowing(Edit(Map(root), fix, layout, hasSameSteps ? null : steps), stopped ?? MayStop.Nothing));
-        return (read, LineDifference.Of(ScenarioVariant.Read(_first.Read, label, root => root).Text, read.Text));
+        var (before, stored) = (ScenarioVariant.Read(_first.Read, label, root => root), new StoredScenario(read.Secrets));
+        return (read, LineDifference.Of(stored.Of(before.Text), stored.Of(read.Text)));
     }
 
     /// <summary>How many brokers a fix needs besides its own, because a reassignment would lack them.</summary>

@@ -1,3 +1,4 @@
+using System.Text.Json;
 using KafkaChaos.Checking;
 
 namespace KafkaChaos.Tool.Explain;
@@ -49,8 +50,8 @@ internal sealed record ExplainedRun(string Folder, ReadResult Read, Judgement Ju
                 + $"copy its topology with {ToolName.Here} import --bootstrap, and explain a run on that");
         }
 
-        var read = files.ReadScenario(recorded.Scenario.Name);
-        if (HasNamelessSecret(read))
+        var read = files.ReadScenario(recorded.Scenario.Name, restore: OriginalFiles.Restorer(OriginalsOf(files)));
+        if (!File.Exists(files.Originals) && HasNamelessSecret(read))
         {
             throw Refusal(path, "the run's folder doesn't keep the service's secret; write it as ${NAME}, and run again");
         }
@@ -69,10 +70,14 @@ internal sealed record ExplainedRun(string Folder, ReadResult Read, Judgement Ju
     public static IReadOnlyList<string> NodesOf(Trial trial, int step) =>
         [.. trial.Faults.ActionsOf(step).SelectMany(action => action.Nodes).Distinct()];
 
+    private static List<OriginalFile> OriginalsOf(RunFiles files) => File.Exists(files.Originals)
+        ? JsonSerializer.Deserialize<List<OriginalFile>>(File.ReadAllText(files.Originals), JsonSerializerOptions.Web) ?? []
+        : [];
+
     // Older run folders have no variable in the place of a service's secret.
     private static bool HasNamelessSecret(ReadResult read) =>
         YamlEdit.ValueOf(YamlDocument.Parse(read.Text, "", new Problems()), ServiceReader.Key) is YamlMap service
-        && YamlText.Of(service).Contains(KnownSecrets.Hidden, StringComparison.Ordinal);
+        && YamlText.Of(service).Contains(Harmless.Hidden, StringComparison.Ordinal);
 
     private static ScenarioException Refusal(string path, string reason) => new([new Problem(path, 0, 0, "", reason, null, [])]);
 }

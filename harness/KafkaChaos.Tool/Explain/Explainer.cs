@@ -207,7 +207,7 @@ internal sealed class Explainer
     private FixedScenario WriteFixed(Change fix, FixEffect effect)
     {
         var (read, difference) = _controls.Fixed(fix, effect.Stopped);
-        TeamFolder.Write(FixedFileWith(new StoredScenario(read.Secrets).Of(read.Text, read.Secrets)));
+        TeamFolder.Write(FixedFileWith(new StoredScenario(read.Secrets).Of(read.Text)));
         return new(effect, FixedFile, difference);
     }
 

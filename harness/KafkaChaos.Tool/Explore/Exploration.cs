@@ -144,10 +144,13 @@ internal sealed class Exploration(Layout layout, IdeaMaker maker, ExplorationLog
     private Task StoreAsync(ReadResult scenario, string name)
     {
         var redacted = new StoredScenario(scenario.Secrets);
-        var text = redacted.Of(scenario.Text, scenario.Secrets);
-        foreach (var variable in VariableReferences.In(text))
+        var text = redacted.Of(scenario.Text);
+        foreach (var variable in VariableReferences.In(string.Join(' ', [text, .. redacted.Needed.Values])))
         {
-            Environment.SetEnvironmentVariable(variable, redacted.Needed.GetValueOrDefault(variable) ?? UserEnvironment.Variable(variable));
+            var value = redacted.Needed.TryGetValue(variable, out var leftOut)
+                ? VariableReferences.Expand(leftOut, VariableReferences.IsOwn)
+                : UserEnvironment.Variable(variable);
+            Environment.SetEnvironmentVariable(variable, value);
         }
 
         return File.WriteAllTextAsync(PathOf(name), text, CancellationToken.None);

@@ -57,7 +57,7 @@ internal sealed class InitCluster
         {
             // A topology that the user gave is the team's own, and so is its copy.
             var isImported = file.Path == draft.TopologyPath;
-            var redacted = new StoredScenario(new());
+            var redacted = new StoredScenario(new()) { TypedSection = KeyedText.Topology };
             draft.Add(draft.TopologyPath, isImported ? SnapshotFile.Of(file.Path, file.Text).Text : redacted.Of(file.Text));
             redacted.TellVariables(draft.Notes.Add);
         }

@@ -88,7 +88,7 @@ internal sealed class KeptRuns(string folder, Func<string, bool> isAlive)
                 return entry with { HasExpectedDamage = judgement.ExpectedDamage is not null };
             }
 
-            return started is null ? Entry(null, there.Contains(files.Scenario) ? "The run ended before it recorded anything." : "This folder holds no run.")
+            return started is null ? Entry(null, there.Contains(files.Scenario) ? DiedRun.NothingRecorded : "This folder holds no run.")
                 : isAlive(started.Run) || UnhealedRun.IsBusy(path) ? Entry(null, "The run goes on.") with { GoesOn = true }
                 : UnhealedRun.In(path) is { } unhealed ? Entry(null, $"The run ended before it had cleaned up: {unhealed.Command}")
                 : Entry(null, $"The run ended before its verdict. To judge what it recorded: {ToolName.Here} show {started.Run}");

@@ -32,7 +32,7 @@ internal static class ShowVerb
             // A run that died has none, and what it recorded still says something.
             var judgement = File.Exists(stored)
                 ? await VerdictFile.ReadAsync(stored, token)
-                : DiedRun.Judge(await RecordedRun.ReadAsync(path, token), path);
+                : await DiedRun.JudgeAsync(path, token);
             var code = ExitCode.Of(judgement);
             result.Write(parsed, judgement, path, code);
             if (HealingNote(path, wasLeftUnhealed: !File.Exists(stored) || judgement.NodeDown is not null) is { } note)

@@ -23,30 +23,33 @@ internal static class HostConsent
             return;
         }
 
-        // Whoever is asked must see all, because code could pass for a secret. A log of CI must not.
-        var (warning, secrets) = (Warning(services), new KnownSecrets());
-        secrets.AddText("", warning);
-        secrets.AddVariables(services.SelectMany(service => service.Environment, (_, variable) => (variable.Key, variable.Value)));
-        if (!await Agreement.GivenAsync(isGiven ? secrets.Hide(warning) : warning, isGiven, Console.In, Console.Error, token))
+        var warning = Warning(services, isWhole: Agreement.AsksPerson(isGiven));
+        if (!await Agreement.GivenAsync(warning, isGiven, Console.In, Console.Error, token))
         {
             throw new NotAgreedException();
         }
 
-        HostProcesses.Current = new(Home.CommandGuard, [.. services.SelectMany(HostCommand.AllOf)]);
+        HostProcesses.Current = new(Home.CommandGuard, [.. services.SelectMany(service => HostCommand.AllOf(service))]);
     }
 
-    internal static string Warning(IEnumerable<TeamService> services)
+    /// <param name="services">They have the commands.</param>
+    /// <param name="isWhole">Whoever is asked must see all, because any word could be code. A log of CI must not.</param>
+    internal static string Warning(IEnumerable<TeamService> services, bool isWhole)
     {
-        var lines = services.SelectMany(HostCommand.AllOf).Select(Describe).Distinct().ToList();
+        var commands = services.SelectMany(service => HostCommand.AllOf(service, text => text.AsWritten()));
+        var lines = commands.Select(command => Describe(command, isWhole)).Distinct().ToList();
         var subject = Plurals.Agree(lines.Count, "This command runs", "These commands run");
         return string.Join('\n', [$"{subject} on your machine as you, and can reach your files and your network:", .. lines]);
     }
 
     // Variables can make a harmless program run any code, so they are shown.
-    private static string Describe(HostCommand command)
+    private static string Describe(HostCommand command, bool isWhole)
     {
-        var variables = command.Variables.Select(variable => $"{variable.Key}={ShellText.Quoted(variable.Value)}");
-        var line = string.Join(' ', [.. variables, UserCommand.Text(command.Words)]);
+        var variables = command.Variables.Select(variable =>
+            $"{variable.Key}={(isWhole ? ShellText.Quoted(variable.Value) : Harmless.Hidden)}");
+        var whole = UserCommand.Text(command.Words);
+        var words = isWhole ? whole : Harmless.Command(command.Words is ["sh", "-c", var script] ? script : whole);
+        var line = string.Join(' ', [.. variables, words]);
 
         // In one line, whatever follows a comment would look like a part of it.
         return $"  {SafeText.Lines(line).ReplaceLineEndings("\n    ")}  (in {SafeText.Line(command.Folder)})";

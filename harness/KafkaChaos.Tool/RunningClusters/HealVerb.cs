@@ -65,7 +65,7 @@ internal static class HealVerb
             return await HealRunsAsync([.. known.Select(run => run.Folder)], file, token);
         }
 
-        var result = await new LostJournal(file, Say).HealAsync(
+        var result = await new LostJournal(file, Say) { ShowsCommands = Agreement.AsksPerson(isAgreed) }.HealAsync(
             warning => Agreement.GivenAsync(warning, isAgreed, Console.In, Console.Error, token), token);
         return result is null ? ExitCode.Cancelled : Report(result);
     }

@@ -30,7 +30,7 @@ internal static class WatchVerb
         {
             if (given.GetValue(command) is [var program, ..] && !UserCommand.IsProgram(program))
             {
-                given.AddError($"{program}: there is no such program");
+                given.AddError($"{Harmless.Command(program)}: there is no such program");
             }
         });
         verb.SetAction(async (parsed, token) =>

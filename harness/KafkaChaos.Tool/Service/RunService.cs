@@ -75,18 +75,16 @@ internal sealed class RunService : RunSubcommand
             }
         }
 
-        var redacted = new StoredScenario(project.Secrets);
+        var redacted = new StoredScenario(project.Secrets) { TypedSection = given is null ? null : ServiceReader.Key };
         if (given is not null)
         {
             var chosen = plan.Items.Select(item => item.Read.Required.Name).ToList();
-            var written = files.Zip(input.Items, (file, item) => (file.Path, file.Text, item.Read.Secrets))
-                .Where(file => chosen.Contains(Path.GetFileNameWithoutExtension(file.Path)))
-                .Select(file => WrittenFile(file.Path, redacted.Of(file.Text, file.Secrets)));
+            var written = files.Where(file => chosen.Contains(Path.GetFileNameWithoutExtension(file.Path)))
+                .Select(file => WrittenFile(file.Path, redacted.Of(file.Text)));
             return WriteOnly([.. written], given, redacted);
         }
 
-        var stored = files.Zip(input.Items, (file, item) => StoredFile(file.Path, redacted.Of(item.Read.Text, item.Read.Secrets)))
-            .ToList();
+        var stored = files.Zip(input.Items, (file, item) => StoredFile(file.Path, redacted.Of(item.Read.Text))).ToList();
         TeamFolder.Check(stored);
         InputCheck.StopHere(needsDocker: true);
         TeamFolder.Write(stored);
@@ -161,6 +159,7 @@ internal sealed class RunService : RunSubcommand
         TeamFolder.Write(files);
         Console.WriteLine(
             $"Wrote {Plurals.Count(files.Count, "scenario")}. Run them with: {ToolName.Here} run {ShellText.Quoted(folder)}");
+        Console.WriteLine("They have the commands, variables and templates that you typed, so read them before you commit.");
         redacted.TellVariables(Console.WriteLine);
         return ExitCode.Passed;
     }

@@ -96,7 +96,7 @@ internal sealed class ServiceOptions
             Entry(parsed, _image),
             (image is null ? ServiceReader.HostCommandKey : ServiceReader.CommandKey, ListOrNull(command)),
             ("env", Pairs(parsed, _variables)),
-            ("input", Input(parsed, isSaved: folder is not null)),
+            ("input", Input(parsed, folder)),
             .. _ofService.Prepend(_output).Select(option => Entry(parsed, option)),
         ]);
         return ServiceSection.UsesHost(section) ? Set(section, ServiceReader.FolderKey, _ => Name(PathOf("."))) : section;
@@ -146,10 +146,10 @@ internal sealed class ServiceOptions
             : throw Refusal($"write {option.Name} as NAME=VALUE")))
         : null;
 
-    private YamlMap Input(ParseResult parsed, bool isSaved)
+    private YamlMap Input(ParseResult parsed, string? folder)
     {
         var input = parsed.GetValue(_input)
-            ?? (isSaved ? throw Refusal("give --input: the topic that the service reads, or its URL") : ServiceFeed.UnnamedTopic);
+            ?? (folder is not null ? throw Refusal("give --input: the topic that the service reads, or its URL") : ServiceFeed.UnnamedTopic);
         var isUrl = input.Contains('/', StringComparison.Ordinal);
         if (!isUrl && input.Contains(',', StringComparison.Ordinal))
         {
@@ -159,19 +159,20 @@ internal sealed class ServiceOptions
         return Section(
         [
             (isUrl ? "url" : "topic", Name(input)),
-            ("value", parsed.GetValue(_template) is { } template ? Name(Template(template)) : null),
+            Template(parsed.GetValue(_template), folder),
             ("headers", Pairs(parsed, _headers)),
             .. _ofInput.Select(option => Entry(parsed, option)),
         ]);
     }
 
-    // A mistyped path must not be sent as the input.
-    private static string Template(string given)
+    // A mistyped path must not be sent as the input. A saved scenario names the file, and copies nothing of it.
+    private static (string Key, YamlNode? Value) Template(string? given, string? folder) => given switch
     {
-        var problems = new Problems();
-        return given.AsSpan().ContainsAny("{<") && !File.Exists(given)
-            ? given
-            : SourceFile.Open(given, Position.Whole(given), "", problems)?.Text
-            ?? throw new ScenarioException(problems.InOrder());
-    }
+        null => ("value", null),
+        _ when File.Exists(given) && folder is not null =>
+            (ServiceFeedReader.ValueFileKey, Name(Path.GetRelativePath(folder, given))),
+        _ when File.Exists(given) => ("value", Name(ClusterSection.Open(given).Text)),
+        _ when given.AsSpan().ContainsAny("{<") => ("value", Name(given)),
+        _ => throw Refusal("--template is neither a file nor a text with {id}, {id32} or {uuid} in it"),
+    };
 }

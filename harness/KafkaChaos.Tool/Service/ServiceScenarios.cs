@@ -33,6 +33,7 @@ internal sealed class ServiceScenarios
     {
         (_project, _created) = (project, project is null ? new([], [], HasUnread: false) : ProjectTopics.Of(project));
         var reading = new Reading($"run {Name}");
+        reading.Problems.Withhold(SecretKeys.PrivateTextsIn(Put(Map(null), section, ServiceReader.Key)));
         var service = new ServiceReader().Read(section, "", reading)?.Value;
         (_layout, _section, _topology) = (layout, section, layout.Read() with { Exists = false });
         _service = reading.Problems.HasErrors

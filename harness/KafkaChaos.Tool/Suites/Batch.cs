@@ -168,10 +168,22 @@ internal sealed class Batch(BatchPlan plan, Func<BatchItem, int, CancellationTok
     private static bool WasCutShort(RunResult result) => result.Cancelled
         && !result.Judgement.Findings.Any(finding => finding is { Property: Completed.Property, Verdict: Verdict.Passed });
 
+    // Another job's checkout may delete the folder of runs, and a pass that nobody can check again is none.
+    private static BatchRun WithEvidence(BatchRun run)
+    {
+        if (run is not { Outcome: < BatchOutcome.Inconclusive, Judgement.Folder: { } folder } || File.Exists(RunFiles.In(folder).History))
+        {
+            return run;
+        }
+
+        var summary = new RunSummary("The run's evidence was deleted.", $"{folder} has no history.", "Give each job its own --runs.");
+        return new(run.Round, BatchOutcome.Inconclusive, summary, run.Took, null) { IsRotating = run.IsRotating };
+    }
+
     private BatchResult SoFar(bool cancelled)
     {
         // Those of the same time end in any order.
-        var runs = _done.OrderBy(one => one.Run.Round).ToLookup(one => one.Name, one => one.Run);
+        var runs = _done.OrderBy(one => one.Run.Round).ToLookup(one => one.Name, one => WithEvidence(one.Run));
         return new BatchResult(plan.Name, _started, time.GetUtcNow() - _started, [.. plan.Items.Select(item => new BatchEntry(item.Name, item.Skipped is { } why
             ? [new BatchRun(1, BatchOutcome.Skipped, new RunSummary(why, null, null), TimeSpan.Zero, null) { IsRotating = item.IsRotating }]
             : [.. runs[item.Name]]))], cancelled)

@@ -1,3 +1,5 @@
+using System.Xml;
+using System.Xml.Linq;
 using KafkaChaos.Checking;
 using KafkaChaos.Histories;
 
@@ -49,7 +51,7 @@ internal sealed class BatchFolder(string runs, Action<string> say)
         try
         {
             Directory.CreateDirectory(runs);
-            File.WriteAllText(JUnit, JUnitReport.Of(batch));
+            WholeFile.Write(JUnit, JUnitReport.Of(batch, SharedReport()));
             var file = Read().With(Night.Of(batch, runs));
             WholeFile.Write(Nights, file.ToJson());
             var nights = file.Of(batch.Name).FindAll(night => night.Started <= batch.Started);
@@ -95,6 +97,19 @@ internal sealed class BatchFolder(string runs, Action<string> say)
         catch (Exception refused) when (refused is IOException or UnauthorizedAccessException or ArgumentException)
         {
             say($"the results of the last suite could not be replaced: {refused.Message}");
+        }
+    }
+
+    // Each batch replaces the report when it starts. So what another has written since, it wrote while this one ran.
+    private XElement SharedReport()
+    {
+        try
+        {
+            return XElement.Parse(File.ReadAllText(JUnit));
+        }
+        catch (Exception unreadable) when (unreadable is FileNotFoundException or XmlException)
+        {
+            return new("testsuites");
         }
     }
 

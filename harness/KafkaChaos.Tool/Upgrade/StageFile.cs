@@ -34,7 +34,7 @@ internal sealed record StageFile(int Stage, string Nodes, IReadOnlyList<Migratio
         var copied = today.OfBrokers.Where(_ => actions.OfType<Instruction.Copy>().Any());
         foreach (var setting in copied)
         {
-            values.TryAdd(setting.Name, setting is { Value: { } value, IsJaas: false } ? value : "<as on the brokers>");
+            values.TryAdd(setting.Name, (setting.IsJaas ? null : setting.Shown) ?? "<as on the brokers>");
         }
 
         foreach (var edit in actions.OfType<Instruction.Edit>())

@@ -10,7 +10,9 @@ namespace KafkaChaos.Clusters;
 /// <param name="remedy">What to do.</param>
 /// <param name="cause">What was thrown; null where nothing was.</param>
 public class EnvironmentException(string what, string where, string seen, string expected, string remedy, Exception? cause = null)
-    : Exception($"{what}\n  where:    {where}\n  seen:     {seen}\n  expected: {expected}\n  do:       {remedy}", cause)
+    : Exception(
+        Harmless.WithoutLogins($"{what}\n  where:    {where}\n  seen:     {seen}") + $"\n  expected: {expected}\n  do:       {remedy}",
+        cause)
 {
     /// <summary>Whether it may be over when the same is tried again, as where an engine is busy: waits then go on.</summary>
     public bool MayPass { get; init; }
@@ -31,10 +33,10 @@ public class EnvironmentException(string what, string where, string seen, string
     public string What { get; } = what;
 
     /// <summary>On which thing: a socket, an image, a node.</summary>
-    public string Where { get; } = where;
+    public string Where { get; } = Harmless.WithoutLogins(where);
 
     /// <summary>What was observed.</summary>
-    public string Seen { get; } = seen;
+    public string Seen { get; } = Harmless.WithoutLogins(seen);
 
     /// <summary>What a run needs.</summary>
     public string Expected { get; } = expected;

@@ -135,7 +135,8 @@ internal sealed class RollingStep(Faults faults, Func<Condition, CancellationTok
         var before = node.Software;
         await faults.ReplaceAsync(node, with, token);
         return (with.To is null ? "" : $"{before} replaced by {node.Software}, ")
-            + string.Concat((with.Settings ?? new Dictionary<string, string>()).Select(setting => $"{setting.Key} set to {setting.Value}, "));
+            + string.Concat(Harmless.Settings(with.Settings ?? new Dictionary<string, string>())
+                .Select(setting => $"{setting.Key} set to {setting.Value}, "));
     }
 
     private Condition[] ConditionsBetweenNodes()

@@ -9,11 +9,9 @@ internal static class MomentEnds
     /// <summary>Records each such step as a hit if a node of the same software logged that text at any time.</summary>
     /// <param name="topology">Knows of which kind a node is.</param>
     /// <param name="recorder">Has the moments.</param>
-    /// <param name="files">Knows the words that were hidden only because a password is the same.</param>
     /// <param name="folder">With the nodes' whole logs.</param>
     /// <param name="token">Ends the search.</param>
-    public static async Task RecordHitsAsync(
-        Topology topology, Recorder recorder, LogFiles files, string folder, CancellationToken token)
+    public static async Task RecordHitsAsync(Topology topology, Recorder recorder, string folder, CancellationToken token)
     {
         var endless =
             from awaited in recorder.Snapshot().Of<MomentAwaited>()
@@ -28,7 +26,7 @@ internal static class MomentEnds
         ValueTask<bool> IsLoggedAsync(string text, NodeKind kind, CancellationToken cancelled) => topology.Nodes
             .Where(node => node.Kind == kind && File.Exists(LogFiles.PathOf(folder, node.Name)))
             .ToAsyncEnumerable()
-            .SelectMany(node => files.ReadAsync(folder, node.Name, cancelled))
+            .SelectMany(node => File.ReadLinesAsync(LogFiles.PathOf(folder, node.Name), cancelled))
             .AnyAsync(line => line.Contains(text, StringComparison.Ordinal), cancelled);
     }
 }

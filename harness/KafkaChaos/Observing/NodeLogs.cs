@@ -26,7 +26,7 @@ internal sealed class NodeLogs
     public async Task RecordSignsAsync(string folder, CancellationToken token)
     {
         await FindSignsAsync(folder, _recorder.Record, token);
-        await MomentEnds.RecordHitsAsync(_topology, _recorder, _files, folder, token);
+        await MomentEnds.RecordHitsAsync(_topology, _recorder, folder, token);
     }
 
     /// <summary>Keeps the logs so far, and returns their signs. The history gets them only once, at the end.</summary>
@@ -54,7 +54,7 @@ internal sealed class NodeLogs
             var loads = new LogLoading(node.Name, _topology, _recorder.OnClock);
             var snapshots = new FuzzySnapshots();
             LogSign? previous = null;
-            await foreach (var line in _files.ReadAsync(folder, node.Name, token))
+            await foreach (var line in File.ReadLinesAsync(LogFiles.PathOf(folder, node.Name), token))
             {
                 summary.Add(node.Name, line);
                 forecast.Add(node.Name, line);
@@ -67,8 +67,8 @@ internal sealed class NodeLogs
                 previous = FindSign(node, line, previous, snapshots, take) ?? previous;
             }
 
-            List<HistoryEvent> found =
-                [.. loads.All, .. hostErrors.Lines, .. exitErrors.Lines, .. errors.Complete(), .. repeated.Complete()];
+            var grave = errors.Complete().Select(error => error with { Text = ExitError.WithoutSettings(error.Text, _topology) });
+            List<HistoryEvent> found = [.. loads.All, .. hostErrors.Lines, .. exitErrors.Lines, .. grave, .. repeated.Complete()];
             found.ForEach(take);
         }
 

@@ -10,6 +10,8 @@ namespace KafkaChaos.Runs;
 /// <summary>A run whose program was killed before it could judge what it had recorded.</summary>
 internal static class DiedRun
 {
+    public const string NothingRecorded = "The run ended before it recorded anything.";
+
     /// <summary>Keeps the nodes' logs, as the run's own ending would have.</summary>
     /// <param name="folder">That of the run. A benchmark's has no scenario, and gets no logs.</param>
     /// <param name="outputs">Finds what the nodes printed.</param>
@@ -57,6 +59,19 @@ internal static class DiedRun
 
     /// <summary>Judges what it recorded. Of a running cluster, only the journal knows what is left.</summary>
     public static Judgement Judge(RecordedRun run, string folder) => UnhealedRun.In(folder)?.AddTo(run.Judge()) ?? run.Judge();
+
+    /// <summary>The same of a folder, also if the run was killed before its first event.</summary>
+    public static async Task<Judgement> JudgeAsync(string folder, CancellationToken token)
+    {
+        var files = RunFiles.Of(folder);
+        if (!Directory.Exists(folder) || !File.Exists(files.Scenario) || new FileInfo(files.History) is { Exists: true, Length: > 0 })
+        {
+            return Judge(await RecordedRun.ReadAsync(folder, token), folder);
+        }
+
+        var finding = FindingText.Inconclusive(Completed.Property, NothingRecorded) with { Remedy = "Run the scenario again." };
+        return new(Verdict.Inconclusive, "", new DirectoryInfo(folder).Name, "", [finding]);
+    }
 
     // A run that died in its clean-up may have kept the logs of containers that are gone by now.
     private static void MoveLonger(DirectoryInfo copies, string logs)

@@ -42,7 +42,6 @@ internal static class Run
     {
         var secrets = new KnownSecrets();
         secrets.Add(plan.Read.Secrets.Content);
-        secrets.AddText("command", options.Command ?? "");
         try
         {
             return await ExecuteAsync(plan, options, secrets, new RedactedView(view, secrets), token);

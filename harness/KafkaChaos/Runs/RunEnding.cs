@@ -57,6 +57,11 @@ internal sealed class RunEnding(Scenario scenario, IPlatform platform, Recorder 
         {
             var history = await recorder.CompleteAsync();
             var judgement = Judged(history);
+            if (judgement.Verdict == Verdict.Passed && !File.Exists(folder.History))
+            {
+                throw new FileNotFoundException("Its history was deleted while it ran.");
+            }
+
             await VerdictFile.WriteAsync(folder.Verdict, judgement, CancellationToken.None);
             await KeepReportsAsync(history, judgement);
             return judgement with { Folder = folder.Path };
@@ -69,7 +74,7 @@ internal sealed class RunEnding(Scenario scenario, IPlatform platform, Recorder 
                 folder.Path,
                 refused.Message,
                 "a disk that takes the history and the verdict",
-                "free space there, or choose another folder with --runs",
+                File.Exists(folder.History) ? "free space there, or choose another folder with --runs" : "give each job its own --runs",
                 refused)
             { HadRunBegun = true };
         }

@@ -45,13 +45,18 @@ internal sealed record RunFolder(string Path)
         var stem = System.IO.Path.Combine(runs, $"{time.GetUtcNow().ToString(TimeFormat, CultureInfo.InvariantCulture)}-{name}");
         var path = FreeName.Of(stem, "-", Claim);
         var folder = new RunFolder(path);
-        folder.Keep(read, secrets);
+        if (OriginalFiles.Of(folder.Keep(read, secrets)).ToList() is [_, ..] originals)
+        {
+            File.WriteAllText(folder.Files.Originals, JsonSerializer.Serialize(originals, JsonSerializerOptions.Web));
+        }
+
         return folder;
     }
 
     /// <summary>Stores a scenario without its secrets, also in the place of another, as a test takes one more step.</summary>
+    /// <returns>The variables that it got, with the texts that they stand for.</returns>
     /// <exception cref="IOException">It cannot be written.</exception>
-    internal void Keep(ReadResult read, KnownSecrets secrets)
+    internal IReadOnlyDictionary<string, string> Keep(ReadResult read, KnownSecrets secrets)
     {
         secrets.Add(read.Secrets.Content);
         var stored = new StoredScenario(secrets);
@@ -60,7 +65,8 @@ internal sealed record RunFolder(string Path)
             File.WriteAllText(Files.Topology, stored.Of(topology.Text));
         }
 
-        File.WriteAllText(Files.Scenario, stored.Of(read.Text, read.Secrets));
+        File.WriteAllText(Files.Scenario, stored.Of(read.Text));
+        return stored.Needed;
     }
 
     public Task WriteEnvironmentAsync(RunEnvironment environment, CancellationToken token) =>

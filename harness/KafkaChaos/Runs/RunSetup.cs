@@ -27,7 +27,7 @@ internal sealed record RunSetup(IPlatform Platform, RunFolder Folder, Recorder R
             }
 
             var folder = RunFolder.Create(options.Runs, plan.Read, TimeProvider.System, secrets);
-            var command = options.Command is null ? null : secrets.HideCertain(options.Command);
+            var command = options.Command is null ? null : secrets.Hide(options.Command);
             // From here on a run that is cancelled ends with a verdict that says so.
             await folder.WriteEnvironmentAsync(RunEnvironment.Of(facts) with { Command = command }, CancellationToken.None);
             return new(platform, folder, new Recorder(folder.History) { Secrets = secrets });

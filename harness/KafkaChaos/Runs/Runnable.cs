@@ -23,17 +23,17 @@ internal static class Runnable
     /// <exception cref="ScenarioException">It can't be run.</exception>
     public static void Require(RunPlan plan) => Require(plan.Read, plan.IsWatched ? _ => [] : NotYet.OfTopology);
 
-    /// <exception cref="EnvironmentException">The scenario takes a secret from a variable that is not set.</exception>
+    /// <exception cref="EnvironmentException">The scenario takes a value from a variable that is not set.</exception>
     public static void RequireVariables(ReadResult read)
     {
         if (read.MissingVariables is [_, ..] missing)
         {
             throw new EnvironmentException(
-                "The scenario takes secrets from environment variables. A run's folder keeps only their names.",
+                "The scenario takes values from environment variables. A run's folder keeps only their names.",
                 read.Required.Name,
                 $"the environment has no variable {string.Join(", ", missing)}",
                 "a value for each ${NAME}",
-                "set each to the secret that it stands for, and start again");
+                "set each to the text that it stands for in the scenario, and start again");
         }
     }
 

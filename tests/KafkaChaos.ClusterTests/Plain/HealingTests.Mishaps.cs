@@ -89,7 +89,8 @@ public sealed partial class HealingTests
 
         Assert.That(code, Is.EqualTo(3), output);
         Assert.That(output, Does.Match(@"of-this-test\nRecords lost: unknown\..*\nk1 is still down\. "
-            + @"Heal it with this command: sh \S+ start k1\s+""\$\{PASSWORD\}"""));
+            + @"Heal it with this command: sh \*\*\*\s+\(see\s+heal\.txt"));
+        Assert.That(await File.ReadAllTextAsync(Path.Combine(RunFolder, "heal.txt")), Does.Contain("start k1 \"${PASSWORD}\""));
         var written = Directory.GetFiles(RunFolder, "*", SearchOption.AllDirectories).Select(File.ReadAllText).Append(output);
         Assert.That(written, Has.None.Contains("hunter2").And.Some.Contains("refused: start k1 ${PASSWORD}"));
 

@@ -31,6 +31,17 @@ public sealed class DiedRunTests
     }
 
     [Test]
+    public async Task Run_KilledBeforeItsFirstEvent_IsInconclusive()
+    {
+        await File.WriteAllTextAsync(Path.Combine(_folder, "history.jsonl"), "");
+
+        var judgement = await DiedRun.JudgeAsync(_folder, CancellationToken.None);
+
+        Assert.That(ExitCode.Of(judgement), Is.EqualTo(ExitCode.Inconclusive));
+        Assert.That(RunSummary.Of(judgement).Sentence, Is.EqualTo(DiedRun.NothingRecorded));
+    }
+
+    [Test]
     public async Task ARunWithAVerdictKeepsItsPage()
     {
         File.WriteAllText(Path.Combine(_folder, "verdict.json"), "{}");

@@ -22,7 +22,7 @@ internal sealed class EventRedactionTests
     {
         var path = Path.Combine(_folder, "history.jsonl");
         await using var recorder = new Recorder(path) { Secrets = SecretsOf("MARKER\"1", "kill") };
-        var settings = new Dictionary<string, string> { ["plugin.password"] = "x", ["copy"] = "MARKER\"1", ["mode"] = "kill" };
+        var settings = new Dictionary<string, string> { ["plugin.mode"] = "x", ["client.rack"] = "MARKER\"1", ["linger.ms"] = "5" };
 
         recorder.Record(new FaultFailed(0, Fault.Kill, "kill", "kill said MARKER\"1") { At = recorder.Now });
         recorder.Record(new ClientStarted("producer.1", ClientKind.Producer, settings) { At = recorder.Now });
@@ -30,28 +30,28 @@ internal sealed class EventRedactionTests
         var history = await recorder.CompleteAsync();
 
         var failed = history.Of<FaultFailed>().Single();
-        Assert.That((failed.Fault, failed.Node, failed.Reason), Is.EqualTo((Fault.Kill, "kill", "*** said ***")));
-        Assert.That(history.Of<ClientStarted>().Single().Settings.Values, Is.EqualTo(["***", "***", "kill"]));
+        Assert.That((failed.Fault, failed.Node, failed.Reason), Is.EqualTo((Fault.Kill, "kill", "kill said ***")));
+        Assert.That(history.Of<ClientStarted>().Single().Settings.Values, Is.EqualTo(["***", "***", "5"]));
         Assert.That(await File.ReadAllTextAsync(path), Does.Contain("start ***").And.Not.Contain("MARKER"));
     }
 
     [Test]
-    public async Task NodeLog_WithAPasswordThatIsAWord_LacksItButStillProvesItsEvents()
+    public async Task NodeLog_WithAPasswordThatIsAWord_LacksItOnlyBehindItsName()
     {
         var files = new LogFiles(SecretsOf("MARKER-1", "LEADER"));
+        var printed = new Printed("-Dcopy=MARKER-1 -Dpassword=LEADER\nLEADER ELECTION TOOK 5 MS\n");
 
-        await files.WriteAsync([new Printed("-Dtoken=MARKER-1\nLEADER ELECTION TOOK 5 MS\n")], _folder, CancellationToken.None);
+        await files.WriteAsync([printed], _folder, CancellationToken.None);
 
-        Assert.That(await File.ReadAllTextAsync(LogFiles.PathOf(_folder, "zk")), Is.EqualTo("-Dtoken=***\n*** ELECTION TOOK 5 MS\n"));
         Assert.That(
-            await files.ReadAsync(_folder, "zk", CancellationToken.None).ToListAsync(),
-            Is.EqualTo(["-Dtoken=***", "LEADER ELECTION TOOK 5 MS"]));
+            await File.ReadAllTextAsync(LogFiles.PathOf(_folder, "zk")),
+            Is.EqualTo("-Dcopy=*** -Dpassword=***\nLEADER ELECTION TOOK 5 MS\n"));
     }
 
     private static KnownSecrets SecretsOf(params string[] passwords)
     {
         var secrets = new KnownSecrets();
-        Array.ForEach(passwords, password => secrets.AddSetting("db.password", password));
+        Array.ForEach(passwords, password => secrets.AddVariable("db.password", password));
         return secrets;
     }
 

@@ -1,4 +1,5 @@
 using KafkaChaos.Model;
+using KafkaChaos.Scenarios;
 using NUnit.Framework;
 
 namespace KafkaChaos.Tests.Secrets;
@@ -55,9 +56,29 @@ internal sealed class KnownSecretsTests
     [TestCase("sudo -S systemctl stop kafka <<< ¤", "sesame")]
     [TestCase("ldapsearch -D cn=admin -w ¤ -b dc=shop", "sesame")]
     [TestCase("Server=db; Password=¤", "open sesame")]
+    [TestCase("-d '{\"connection.password\"    : \"¤\", \"a\": 1}'", "sesame")]
+    [TestCase("{\"database.password\":\n\t\"¤\"}", "sesame")]
+    [TestCase("a.ScramLoginModule required username = \"u\" password = \"¤\";", "sesame")]
+    [TestCase("a.PlainLoginModule required user_ann = \"¤\";", "sesame")]
+    [TestCase("-Xmx1g -Dspring.kafka.properties.basic.auth.user.info=¤", "user:sesame")]
+    [TestCase("Authorization=Basic ¤", "sesame")]
+    [TestCase("Authorization=Bearer%20¤", "sesame")]
+    [TestCase("shop:¤@tcp(db:3306)/shop", "sesame")]
+    [TestCase("KEY=\"¤\"", "-----BEGIN RSA PRIVATE KEY-----\nQUJD\nREVG\n-----END RSA PRIVATE KEY-----")]
+    [TestCase("env API_KEY_PROD=¤ ./run", "sesame")]
+    [TestCase("env STRIPE_KEY=¤ ./run", "sesame-7")]
+    [TestCase("{'password' => '¤'}", "open sesame")]
+    [TestCase("config['password'] = '¤'", "open sesame")]
+    [TestCase("props.put(\"sasl.password\", \"¤\")", "open sesame")]
+    [TestCase("{\"name\": \"DB_PASSWORD\", \"value\": \"¤\"}", "open sesame")]
+    [TestCase("<add key=\"Password\" value=\"¤\" />", "open sesame")]
+    [TestCase("{\"pin\": ¤ }", "1234")]
+    [TestCase("curl -H X-Api-Key:¤ http://app", "sesame")]
+    [TestCase("curl -H 'Cookie: ¤' http://app", "a=1; session=sesame")]
+    [TestCase("./deploy ¤", "ghp_16C7e42F292c6912E7710c83")]
     public void Command_WithASecret_LosesOnlyThat(string command, string secret) => Assert.That(
         KnownSecrets.HideOwn(command.Replace("¤", secret, StringComparison.Ordinal)),
-        Is.EqualTo(command.Replace("¤", KnownSecrets.Hidden, StringComparison.Ordinal)));
+        Is.EqualTo(command.Replace("¤", Harmless.Hidden, StringComparison.Ordinal)));
 
     [TestCase("ssh -p 2222 {host} sudo systemctl stop {service}")]
     [TestCase("mkdir -p /var/lib/kafka && docker compose -p shop up")]
@@ -77,6 +98,9 @@ internal sealed class KnownSecretsTests
     [TestCase("ssh -l admin -p 2222 {host} stop")]
     [TestCase("curl http://app:8080/users/ann@example.com --password ${PW:?}")]
     [TestCase("${file:/etc/kafka/secrets.properties:password}")]
+    [TestCase("docker run -v secrets:/run/secrets team/app:1@sha256:0123 auth:8080")]
+    [TestCase("{\"kind\": \"token\", \"id\": 5, \"password\": null}")]
+    [TestCase("ssl.client.auth = required ssl.key.password = [hidden] traceId=4bf92f3577b34da6a3ce929d0e0e4736")]
     public void Command_WithoutASecret_Stays(string command) => Assert.That(SecretPatterns.In(command), Is.Empty);
 
     [TestCaseSource(nameof(PasswordsOfKafka))]
@@ -87,7 +111,11 @@ internal sealed class KnownSecretsTests
     [TestCase("ssl.key.pem")]
     [TestCase("rsm.config.storage.aws.secret.access.key")]
     [TestCase("ldap.java.naming.security.credentials")]
-    public void Setting_ThatIsAPassword_IsASecret(string name) => Assert.That(SecretPatterns.IsSecretSetting(name), Is.True);
+    public void Setting_ThatIsAPassword_IsNeitherWrittenNorLogged(string name)
+    {
+        Assert.That(Harmless.IsSetting(name, "sesame"), Is.False);
+        Assert.That(KnownSecrets.HideOwn($"{name} = sesame"), Is.EqualTo($"{name} = ***"));
+    }
 
     // A stored scenario lacks secrets, so a check could not read such a setting there.
     [Test]
@@ -95,12 +123,13 @@ internal sealed class KnownSecretsTests
     {
         var shown = SettingTable.Brokers.Names.Except(PasswordsOfKafka).Concat(SettingTable.Topics.Names);
 
-        Assert.That(shown.Where(SecretPatterns.IsSecretSetting), Is.Empty);
+        Assert.That(shown.Where(name => !Harmless.IsSetting(name, "1")), Is.Empty);
     }
 
     [Test]
     public void Settings_OfZooKeeper_AreSecretsOnlyIfTheyArePasswords() => Assert.That(
-        ZooKeeperKeys.Table.Names.Where(SecretPatterns.IsSecretSetting), Is.Not.Empty.And.All.Match("[pP]assword$|superDigest$"));
+        ZooKeeperKeys.Table.Names.Where(name => !Harmless.IsSetting(name, "a.Value")),
+        Is.Not.Empty.And.All.Match("[pP]assword$|superDigest$"));
 
     [TestCase("VENDOR_TOKEN", "sesame", true)]
     [TestCase("DB_PW", "sesame", true)]
@@ -113,6 +142,13 @@ internal sealed class KnownSecretsTests
     [TestCase("AUTH_URL", "http://auth:8080", false)]
     [TestCase("DB_PASSWORD_FILE", "/run/secrets/db", false)]
     [TestCase("TOKEN_TTL", "3600", false)]
+    [TestCase("API_KEY_PROD", "sesame", true)]
+    [TestCase("DEDUP_KEY", "orderId", false)]
+    [TestCase("KAFKA_SSL_CLIENT_AUTH", "none", false)]
+    [TestCase("AUTH_TOPIC", "login-events", false)]
+    [TestCase("AUTH_RETRIES", "3", false)]
+    [TestCase("TOKEN_LIFETIME_SECONDS", "3600", false)]
+    [TestCase("KAFKA_GROUP_ID", "BillingService2ConsumerGroup", false)]
     [TestCase("PATH", "/usr/bin", false)]
     [TestCase("PWD", "/home/ann", false)]
     public void Variable_ByItsNameOrItsValue_IsASecretOrNot(string name, string value, bool isSecret)
@@ -120,12 +156,12 @@ internal sealed class KnownSecretsTests
         var secrets = new KnownSecrets();
         secrets.AddVariable(name, value);
 
-        Assert.That(secrets.Hide($"got {value}"), Is.EqualTo($"got {(isSecret ? "***" : value)}"));
+        Assert.That(secrets.HideInLog($"{name}={value}"), Is.EqualTo($"{name}={(isSecret ? "***" : value)}"));
     }
 
     [TestCase("orders", "orders-eu/0 orders db.password=orders", "orders-eu/0 orders db.password=***")]
-    [TestCase("test", "the latest test", "the latest ***")]
-    [TestCase("1234", "offset 51234, pin 1234", "offset 51234, pin ***")]
+    [TestCase("test", "the latest test, DB.PASSWORD : 'test'", "the latest test, DB.PASSWORD : '***'")]
+    [TestCase("1234", "offset 1234, db.password=1234", "offset 1234, db.password=***")]
     [TestCase("a", "zone a, db.password=a", "zone a, db.password=***")]
     [TestCase("orders-pw-1", "orders, and xorders-pw-1x", "orders, and x***x")]
     [TestCase("a\\b\"c d", "a\\\\b\"c d, a\\\\b\\\"c d, a%5Cb%22c%20d", "***, ***, ***")]
@@ -134,9 +170,35 @@ internal sealed class KnownSecretsTests
     public void Password_InOtherText_IsHiddenButNamesStay(string password, string text, string hidden)
     {
         var secrets = new KnownSecrets();
-        secrets.AddSetting("db.password", password);
+        secrets.AddVariable("db.password", password);
         secrets.Keep(["orders", "orders-eu"]);
 
-        Assert.That(secrets.Hide(text), Is.EqualTo(hidden));
+        Assert.That(secrets.HideInLog(text), Is.EqualTo(hidden));
+    }
+
+    [Test]
+    public void OrdinaryValue_OfAVariable_IsHiddenInALogOnlyBehindItsName()
+    {
+        var secrets = new KnownSecrets();
+        secrets.Add("LEVEL", "info");
+
+        Assert.That(secrets.HideInLog("info: {\"LEVEL\" : \"info\"}, MODE=info"), Is.EqualTo("info: {\"LEVEL\" : \"***\"}, MODE=info"));
+    }
+
+    [Test]
+    public void Quote_OfAProgram_LacksItsArgumentsButNotOurNames()
+    {
+        var secrets = ScenarioReader.ReadText(MarkedScenarios.OfHostService, "marked.yaml").Secrets;
+
+        Assert.That(secrets.Excerpt("./migrate: zebra is unknown at localhost:8080"), Is.EqualTo("./migrate: *** is unknown at localhost:8080"));
+    }
+
+    [Test]
+    public void Log_WithAPrivateKey_LosesItsLinesAndNoOthers()
+    {
+        var filter = new LogFilter(new());
+        string[] log = ["1 Loaded", "2 -----BEGIN PRIVATE KEY-----", "3 QUJDREVG", "4 R0g=", "5 -----END PRIVATE KEY-----", "6 Ready"];
+
+        Assert.That(log.Select(filter.Hide), Is.EqualTo(["1 Loaded", "2 ***", "3 ***", "4 ***", "5 -----END PRIVATE KEY-----", "6 Ready"]));
     }
 }

@@ -19,6 +19,12 @@ internal sealed class LongLineTests
     [TestCase("{\"url\":\"http://app\",\"n\":1,\"db\":\"jdbc:oracle:thin:a/b\"},")]
     [TestCase("QUJD-UdG9rZW4_a2V5")]
     [TestCase("password=\"\" ")]
+    [TestCase("a:")]
+    [TestCase("a=")]
+    [TestCase("pass=")]
+    [TestCase("<pass>")]
+    [TestCase("user_")]
+    [TestCase("\"token\", ")]
     [TestCase("-p ")]
     [TestCase("u")]
     [TestCase(" ")]
@@ -26,9 +32,9 @@ internal sealed class LongLineTests
     {
         var line = $"curl -{string.Concat(Enumerable.Repeat(piece, Length / piece.Length))} ; mysql -psesame";
 
-        var found = await Task.Run(() => SecretPatterns.In(line).ToList()).WaitAsync(Timeout);
+        var found = await Task.Run(() => SecretPatterns.In(line).Select(secret => secret.Value).ToList()).WaitAsync(Timeout);
 
-        Assert.That(found, Does.Contain(("-p", "sesame")));
+        Assert.That(found, Does.Contain("sesame"));
     }
 
     [Test]

@@ -1,104 +1,110 @@
 namespace KafkaChaos.Tests.Secrets;
 
-/// <summary>Scenarios with a marker in every key that can hold a secret.</summary>
+/// <summary>Scenarios with a plain word in every key that takes a variable, a command, a template or an unknown setting.</summary>
 internal static class MarkedScenarios
 {
-    public const string Marker = "MARKER";
+    /// <summary>Neither it nor a name beside it has any sign of a secret.</summary>
+    public const string Marker = "zebra";
 
     public const string OfClients = """
-        # Last year's: ssl.key.password=MARKER-comment
-        question: Does MARKER-kafka work?
+        # Last year's: plugin.mode=zebra
+        question: Does it work?
         topology:
           hosts:
-            one: { engine: "ssh://one", address: 10.0.0.1, zones: [a, b] }
+            one: { engine: "ssh://zebra@one", address: 10.0.0.1, zones: [a, b] }
             two:
               engine: ssh://two
               address: 10.0.0.2
               zones: [c]
-              power-off: ipmitool -U admin -P MARKER-off power off
-              power-on: sh -c 'curl -u admin:MARKER-on http://bmc/on'
+              power-off: ipmitool zebra power off
+              power-on: "'/opt/our tools/on' zebra"
           zones:
             a: { zookeeper: 1, kafka: 1 }
             b: { zookeeper: 1, kafka: 1 }
             c:
               nodes:
-                zk-c: { is: zookeeper, settings: { ssl.keyStore.password: MARKER-node } }
+                zk-c: { is: zookeeper, settings: { ssl.vendorMode: zebra } }
                 broker-c: { is: kafka }
           zookeeper:
             version: 3.9.4
-            settings: { ssl.trustStore.password: MARKER-zookeeper }
-            image: { name: "team/zookeeper:{version}", env: { VENDOR_TOKEN: MARKER-zookeeper-env } }
+            settings: { ssl.trustStore.password: zebra, authProvider.1: zebra, tickTime: 500 }
+            image: { name: "team/zookeeper:{version}", env: { VENDOR: zebra } }
           kafka:
             version: 3.9.2
             metadata: zookeeper
-            settings: { password.encoder.secret: MARKER-kafka, plugin.copy: "again MARKER-kafka" }
-            image: { name: "team/kafka:{version}", env: { KAFKA_OPTS: -Xss1m -Dvault.token=MARKER-kafka-env } }
+            settings:
+              delegation.token.master.key: zebra
+              plugin.mode: zebra
+              listener.name.internal.plugin.mode: zebra
+              sasl.oauthbearer.jwks.endpoint.url: https://zebra@login/keys
+              num.io.threads: 4
+            image: { name: "team/kafka:{version}", env: { KAFKA_OPTS: -Xss1m -Dmode=zebra } }
           topics:
-            orders: { partitions: 1, replication: 3, min.insync.replicas: 2 }
+            settings: { partitions: 1, replication: 3, min.insync.replicas: 2 }
           deployment:
             nodes:
-              zk-c: { stop: "zk stop --password MARKER-stop", start: "zk start --password MARKER-start" }
-              broker-c: { replace: "deploy --password MARKER-replace", restart: "roll --password MARKER-restart" }
+              zk-c: { stop: zk stop zebra, start: MODE=zebra zk start }
+              broker-c: { replace: deploy zebra, restart: roll zebra }
           original-settings:
-            brokers: [{ name: ssl.key.password, value: MARKER-original }]
+            brokers: [{ name: audit.mode, value: zebra }]
         load:
           producers:
             writer:
               rate: 10/s
               image: team/writer:1
-              command: [write, --password, MARKER-producer word]
-              env: { API_KEY: MARKER-producer-env }
-              settings: { plugin.password: MARKER-producer-setting }
+              command: [write, --mode, a zebra]
+              env: { MODE: zebra }
+              settings: { plugin.mode: zebra }
           consumers:
-            reader:
+            env:
               image: team/reader:1
-              command: [sh, -c, "PGPASSWORD=MARKER-consumer read"]
-              env: { DB: "postgres://app:MARKER-consumer-env@db/shop" }
-              settings: { plugin.password: MARKER-consumer-setting }
+              command: [--mode=zebra]
+              env: { DB: "postgres://db/zebra" }
+              settings: { plugin.mode: zebra }
         steps:
-          - { after: 1s, upgrade: { node: zk-c, to: 3.9.5, settings: { ssl.keyStore.password: MARKER-step } } }
-          - { when: { log: MARKER-kafka, until: MARKER-step, of: { node: zk-c } }, within: 30s, kill: { node: zk-c } }
-        expect:
-          accepted: [{ site: a, harm: outage, reason: nobody knows MARKER-kafka }]
+          - { after: 1s, upgrade: { node: zk-c, to: 3.9.5, settings: { ssl.vendorMode: zebra } } }
+          - { when: { log: LEADING, of: { node: zk-c } }, within: 30s, kill: { node: zk-c } }
         """;
 
     public const string OfContainerService = Cluster + """
         service:
           name: app
           image: team/app:1
-          command: [serve, --token=MARKER-command]
-          env: { DB_PASSWORD: MARKER-env }
-          input: { topic: in, key: "{id}-MARKER-env", value: '{"id": "{id}", "password": "MARKER-value"}' }
+          command: [serve, zebra]
+          env: { MODE: zebra }
+          input: { topic: in, key: "zebra-{id}", value: '{"id": "{id}", "mode": "zebra"}' }
           output: out
-          output-command: mysql -uapp -pMARKER-output -e 'select id from shipped'
+          output-command: |
+            list zebra
+            list more zebra
         """;
 
     public const string OfHostService = Cluster + """
         service:
           name: app
-          host-command: [./serve, --api-key, MARKER-host]
-          set-up: ./migrate --password 'MARKER-set up'
-          input: { url: "http://localhost:8080/orders?token=MARKER-url", headers: { Authorization: Bearer MARKER-header } }
+          host-command: [./serve, zebra]
+          set-up: ./migrate zebra
+          input: { url: "http://localhost:8080/zebra?mode=zebra", headers: { Mode: zebra } }
           output: out
         """;
 
-    /// <summary>Its section is never stored, but it is read for secrets that others may repeat.</summary>
     public const string OfRunningCluster = """
         question: Does it survive?
         cluster:
           bootstrap: [staging-1:9093]
-          client: { sasl.username: test, sasl.password: MARKER-client }
+          client: { sasl.username: zebra, sasl.password: zebra }
           nodes:
             staging-1: { zone: a }
           faults:
-            kill: sshpass -p MARKER-kill ssh {host} kill
-            stop: ssh {host} stop MARKER-client
-            start: ssh {host} 'echo MARKER-start | sudo -S start'
-            pause: curl -u admin:MARKER-pause http://{host}/pause
-            resume: control --token MARKER-resume {host}
+            kill: ssh {host} kill zebra
+            stop: ssh {host} stop zebra
+            start: ssh {host} start zebra
+            pause: ssh {host} pause zebra
+            resume: ssh {host} resume zebra
         load: { rate: 10/s }
         steps:
           - { after: 1s, kill: { zone: a } }
+          - { after: 1s, start: { zone: a } }
         """;
 
     private const string Cluster = """
@@ -113,4 +119,6 @@ internal static class MarkedScenarios
           - { after: 1s, kill: { zone: a } }
 
         """;
+
+    public static IReadOnlyList<string> All { get; } = [OfClients, OfContainerService, OfHostService, OfRunningCluster];
 }

@@ -28,11 +28,11 @@ internal sealed class SecretClassTests
     public void Key_ThatTakesText_HasAMarkerOrIsKnownToHoldNoSecret()
     {
         var marked = new HashSet<string>();
-        foreach (var scenario in new[] { OfClients, OfContainerService, OfHostService, OfRunningCluster })
+        foreach (var scenario in All)
         {
             SecretKeys.Change(YamlDocument.Parse(scenario, "", new Problems())!, text =>
             {
-                if (text.Kind != TextKind.Name && text.Value.Contains(Marker, StringComparison.Ordinal))
+                if (text.IsPrivate && text.Value.Contains(Marker, StringComparison.Ordinal))
                 {
                     marked.UnionWith([$"{text.Section}:{text.Key}", $"{text.Section}:{text.Parent}"]);
                 }

@@ -86,7 +86,7 @@ internal sealed class ComposeKeyTests
     [Test]
     public async Task Model_FromAnotherMachine_IsJudgedByWhatWasFoundThere()
     {
-        await File.WriteAllTextAsync(Path.Combine(_folder, "token"), "opensesame");
+        await File.WriteAllTextAsync(Path.Combine(_folder, "token"), "open-sesame");
         var model = ComposeModel.Survey(JsonNode.Parse($$"""
             {
               "secrets": { "token": { "file": "{{_folder}}/token" } },
@@ -102,7 +102,7 @@ internal sealed class ComposeKeyTests
 
         var project = new ServiceProject(App, JsonSerializer.Deserialize<ComposeModel>(sent)!);
 
-        Assert.That(project.Secrets.Hide("opensesame"), Is.EqualTo(KnownSecrets.Hidden));
+        Assert.That(project.Secrets.Hide("open-sesame"), Is.EqualTo(Harmless.Hidden));
         Assert.That(project.Changes, Has.One.StartsWith("Mounted read-only"));
     }
 }

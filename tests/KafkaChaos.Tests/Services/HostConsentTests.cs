@@ -10,12 +10,38 @@ namespace KafkaChaos.Tests.Services;
 [SecondTier]
 internal sealed class HostConsentTests
 {
-    [TestCase("host-command: [touch, ran], env: { LD_PRELOAD: evil.so }", "LD_PRELOAD=evil.so touch ran", "")]
-    [TestCase("image: app, set-up: touch ran", "sh -c 'touch ran'", "y\n")]
-    [TestCase("""image: app, set-up: "# Seed it.\ntouch ran" """, "sh -c '# Seed it.\n    touch ran'", "")]
-    [TestCase("host-command: [touch, '', ' ran ']", "touch '' ' ran '", "")]
-    [TestCase("image: app, output-command: touch ran, output-container: localhost", "sh -c 'touch ran'", "no\n")]
-    public async Task Run_OfAFileWithAHostCommand_ShowsItAndEndsWithoutAYes(
+    [TestCase("host-command: [touch, ran], env: { LD_PRELOAD: evil.so }", "LD_PRELOAD=evil.so touch ran")]
+    [TestCase("""image: app, set-up: "# Seed it.\ntouch ran" """, "sh -c '# Seed it.\n    touch ran'")]
+    [TestCase("host-command: [touch, '', ' ran ']", "touch '' ' ran '")]
+    [TestCase("image: app, set-up: 'touch ran ${KAFKACHAOS_SECRET_X}'", "sh -c 'touch ran ${KAFKACHAOS_SECRET_X}'")]
+    public async Task Question_ToAPersonOnATerminal_HasTheWholeCommandWithoutValuesOfVariables(string keys, string shown)
+    {
+        var folder = Directory.CreateTempSubdirectory("kafkachaos-consent-");
+        try
+        {
+            await File.WriteAllTextAsync(Path.Combine(folder.FullName, "app.yaml"), ScenarioWith(keys));
+
+            var (code, screen) = await Terminal.RunAsync(
+                folder.FullName,
+                "dotnet \"$TOOL\" run app.yaml --runs runs",
+                [($"  {shown}  (in".ReplaceLineEndings("\r\n"), "no")],
+                ("TOOL", typeof(Tool.Home).Assembly.Location),
+                ("KAFKACHAOS_SECRET_X", "zebra"));
+
+            Assert.That(code, Is.EqualTo(ExitCode.Cancelled), screen);
+            Assert.That(screen, Does.Not.Contain("zebra"));
+        }
+        finally
+        {
+            folder.Delete(recursive: true);
+        }
+    }
+
+    [TestCase("host-command: [touch, ran], env: { LD_PRELOAD: evil.so }", "LD_PRELOAD=*** touch ***", "")]
+    [TestCase("image: app, set-up: touch ran", "touch ***", "y\n")]
+    [TestCase("image: app, set-up: MODE=fast touch ran", "***", "")]
+    [TestCase("image: app, output-command: touch ran, output-container: localhost", "touch ***", "no\n")]
+    public async Task Run_OfAFileWithAHostCommand_ShowsItsProgramAndEndsWithoutAYes(
         string keys, string shown, string answer, CancellationToken cancellationToken)
     {
         var folder = Directory.CreateTempSubdirectory("kafkachaos-consent-");

@@ -26,8 +26,8 @@ internal sealed class ServiceProjectTests
             },
             "bus": { "image": "team/bus", "environment": { "KAFKA_CFG_ADVERTISED_LISTENERS": "A://bus:29092" }, "depends_on": { "zk": {} } },
             "zk": { "image": "bitnami/zookeeper:3.9" },
-            "db": { "image": "postgres", "environment": { "POSTGRES_PASSWORD": "opensesame" } },
-            "cache": { "image": "redis", "command": ["--requirepass", "letmein"] },
+            "db": { "image": "postgres", "environment": { "POSTGRES_PASSWORD": "open-sesame" } },
+            "cache": { "image": "redis", "command": ["--requirepass", "let-me-in"] },
             "ui": { "image": "provectuslabs/kafka-ui", "privileged": true }
           },
           "networks": { "prod": { "external": true } },
@@ -74,7 +74,7 @@ internal sealed class ServiceProjectTests
 
     [Test]
     public void Secrets_OfAnyStartedService_AreHidden() =>
-        Assert.That(Read(Shop, App).Secrets.Hide("pa$word opensesame letmein events"), Is.EqualTo("*** *** *** events"));
+        Assert.That(Read(Shop, App).Secrets.Hide("pa$word open-sesame let-me-in events"), Is.EqualTo("*** *** *** events"));
 
     [Test]
     public void Secrets_OfADatabase_LeaveItsUserButNotItsConnectionString()
@@ -84,7 +84,7 @@ internal sealed class ServiceProjectTests
               "DB_USER": "shop", "DB_PASSWORD": "shop", "ORDERS_DB": "Server=db;Pwd=sesame;" } } } }
             """;
 
-        Assert.That(Read(Compose, App).Secrets.Hide("shop at Server=db;Pwd=sesame;"), Is.EqualTo("shop at Server=db;Pwd=***;"));
+        Assert.That(Read(Compose, App).Secrets.HideInLog("shop at Server=db;Pwd=sesame;"), Is.EqualTo("shop at Server=db;Pwd=***;"));
     }
 
     [TestCase("\"privileged\": true", "privileged")]

@@ -16,6 +16,9 @@ internal sealed record RunFiles(string Folder, string History)
 
     public string Environment => Path.Combine(Folder, "environment.json");
 
+    /// <summary>Names the user's files that have the values which the scenario lacks.</summary>
+    public string Originals => Path.Combine(Folder, "originals.json");
+
     public string Verdict => Path.Combine(Folder, "verdict.json");
 
     /// <summary>An empty file, which is there only if the disk was too full for the history, the logs or the verdict.</summary>
@@ -76,10 +79,13 @@ internal sealed record RunFiles(string Folder, string History)
     /// <summary>Reads back the scenario of a run.</summary>
     /// <param name="name">As the history names it.</param>
     /// <param name="isWatched">Whether the cluster was somebody else's.</param>
+    /// <param name="restore">Puts back what a stored text lacks.</param>
     /// <exception cref="IOException">The folder holds none.</exception>
-    public ReadResult ReadScenario(string name, bool isWatched = false)
+    public ReadResult ReadScenario(string name, bool isWatched = false, Func<string, string>? restore = null)
     {
-        var (text, file) = (File.ReadAllText(Scenario), Path.Combine(Folder, $"{name}.yaml"));
-        return isWatched ? ScenarioReader.ReadWatched(text, file) : ScenarioReader.ReadKept(text, file, File.Exists(Topology) ? new SourceFile(Topology, File.ReadAllText(Topology)) : null);
+        restore ??= stored => stored;
+        var (text, file) = (restore(File.ReadAllText(Scenario)), Path.Combine(Folder, $"{name}.yaml"));
+        var topology = File.Exists(Topology) ? new SourceFile(Topology, restore(File.ReadAllText(Topology))) : null;
+        return isWatched ? ScenarioReader.ReadWatched(text, file) : ScenarioReader.ReadKept(text, file, topology);
     }
 }

@@ -13,10 +13,12 @@ internal static class JUnitReport
 
     /// <param name="runs">What each came to, and how long it took.</param>
     public static string Of(IReadOnlyList<(Judgement Judgement, TimeSpan Took)> runs) =>
-        Write([.. runs.Select(run => SuiteOf(run.Judgement, run.Took))]);
+        Write([.. runs.Select(run => ElementOf(SuiteOf(run.Judgement, run.Took)))]);
 
     /// <summary>A batch, without the tries that were repeated.</summary>
-    public static string Of(BatchResult batch)
+    /// <param name="batch">As it stands.</param>
+    /// <param name="shared">The report that it replaces. What other batches have written into that stays. Null for none.</param>
+    public static string Of(BatchResult batch, XElement? shared = null)
     {
         var runs =
             from entry in batch.Entries
@@ -30,7 +32,11 @@ internal static class JUnitReport
             _ => null,
         };
         Suite[] whole = safe is null ? [] : [new(batch.Name, TimeSpan.Zero, [safe], null)];
-        return Write([.. whole, .. runs]);
+        var id = shared is null ? null : $"{batch.Started.UtcTicks}";
+        var own = whole.Concat(runs).Select(ElementOf).ToList();
+        own.ForEach(suite => suite.SetAttributeValue("id", id));
+        var beside = shared?.Elements().Where(suite => suite.Attribute("id") is { } other && other.Value != id);
+        return Write([.. own, .. beside ?? []]);
     }
 
     private static Suite SuiteOf(Judgement judgement, TimeSpan took) =>
@@ -102,10 +108,11 @@ internal static class JUnitReport
         return new(name, element, VerdictWords.Word(finding), statement, text) { Output = finding.Note };
     }
 
-    private static string Write(IReadOnlyList<Suite> suites)
+    private static string Write(IReadOnlyList<XElement> suites)
     {
-        var took = suites.Aggregate(TimeSpan.Zero, (sum, suite) => sum + suite.Took);
-        var all = new XElement("testsuites", Counts([.. suites.SelectMany(suite => suite.Cases)], took), suites.Select(ElementOf));
+        string[] counted = ["tests", "failures", "errors", "time"];
+        var sums = counted.Select(name => Number(name, suites.Sum(suite => (double?)suite.Attribute(name) ?? 0)));
+        var all = new XElement("testsuites", sums, suites);
         return $"<?xml version=\"1.0\" encoding=\"utf-8\"?>\n{all.ToString().Replace("\r\n", "\n", StringComparison.Ordinal)}\n";
     }
 

@@ -15,9 +15,9 @@ internal sealed record ClientProgram(ClientLibrary? Library)
     public string? Image { get; init; }
 
     /// <summary>Replaces the image's entry point; empty to keep that.</summary>
-    public IReadOnlyList<string> Command { get; init; } = [];
+    public IReadOnlyList<PrivateText> Command { get; init; } = [];
 
-    public IReadOnlyDictionary<string, string> Environment { get; init; } = ImmutableDictionary<string, string>.Empty;
+    public IReadOnlyDictionary<string, PrivateText> Environment { get; init; } = ImmutableDictionary<string, PrivateText>.Empty;
 
     /// <summary>Null if it is outside of all zones, as KafkaChaos's own clients are.</summary>
     public string? Zone { get; init; }

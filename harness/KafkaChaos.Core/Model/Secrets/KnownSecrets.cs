@@ -2,69 +2,75 @@ using System.Buffers;
 using System.Text;
 using System.Text.Encodings.Web;
 using System.Text.Json;
+using System.Text.RegularExpressions;
 
 namespace KafkaChaos.Model;
 
-/// <summary>One way in which a secret is spelled.</summary>
-/// <param name="Name">The setting, variable or key that has it.</param>
-/// <param name="Before">The text that must precede it; empty if it is a secret wherever it stands.</param>
-/// <param name="Value">What is hidden.</param>
-internal sealed record Secret(string Name, string Before, string Value)
+/// <summary>What <see cref="KnownSecrets"/> knows, also for another process.</summary>
+internal sealed record SecretList
 {
-    private const int MaxWordLength = 11;
+    /// <summary>Texts that are hidden wherever they stand, each with the setting, variable or key that has it.</summary>
+    public Dictionary<string, string> Spellings { get; init; } = [];
 
-    /// <summary>Whether it is a short word or number, which any text may have for another reason.</summary>
-    public bool IsOrdinary => Value.Length <= MaxWordLength && (Value.All(char.IsLetter) || Value.All(char.IsDigit));
+    /// <summary>Short, ordinary secrets as <c>NAME=VALUE</c>, which are hidden only behind that name.</summary>
+    public HashSet<string> Assignments { get; init; } = [];
 
-    /// <summary>Whether each text that matches is this secret.</summary>
-    public bool IsCertain => !IsOrdinary || Before.Length > 0;
+    /// <summary>The words of commands, variables and templates, which are hidden where a message quotes a program.</summary>
+    public HashSet<string> Words { get; init; } = [];
+
+    /// <summary>These stay as they are, even if a secret is the same or a part of one.</summary>
+    public HashSet<string> Names { get; init; } = [];
+
+    public void Add(SecretList more)
+    {
+        foreach (var (spelling, name) in more.Spellings)
+        {
+            Spellings.TryAdd(spelling, name);
+        }
+
+        Assignments.UnionWith(more.Assignments);
+        Words.UnionWith(more.Words);
+        Names.UnionWith(more.Names);
+    }
 }
 
-/// <summary>Secrets, and the names that stay as they are.</summary>
-internal sealed record SecretList(Secret[] Secrets, string[] Names);
-
-/// <summary>The secrets of a run. Whatever is stored or reported passes this first.</summary>
+/// <summary>The secrets that the programs of a run may print. Our own texts have only what is <see cref="Harmless"/>.</summary>
 internal sealed class KnownSecrets
 {
-    public const string Hidden = "***";
-
-    // Hiding every "1" or "no" would ruin a log, so these are hidden only behind their names.
-    private const int MinLength = 4;
     private const int MaxExcerptLength = 200;
 
     private readonly Lock _lock = new();
-    private readonly Dictionary<string, Secret> _secrets = [];
-    private readonly HashSet<string> _names = [];
+    private readonly SecretList _known = new();
     private Search? _search;
 
-    public bool IsEmpty => _secrets.Count == 0;
+    public bool IsEmpty => _known.Spellings.Count + _known.Assignments.Count == 0;
 
-    /// <summary>All that it knows, also for another process.</summary>
-    public SecretList Content
+    /// <summary>Hides the secrets that a text shows by its own form.</summary>
+    public static string HideOwn(string text) => SecretPatterns.Replace(text, _ => Harmless.Hidden);
+
+    public SecretList Content => Current.Known;
+
+    private Search Current
     {
         get
         {
             lock (_lock)
             {
-                return new([.. _secrets.Values], [.. _names]);
+                return _search ??= new(_known);
             }
         }
     }
 
-    /// <summary>Hides the secrets that a text shows by its own form.</summary>
-    public static string HideOwn(string text)
+    /// <summary>Takes note of a setting, a variable or a header, if it is a secret or has one in it.</summary>
+    public void AddVariable(string name, string value)
     {
-        var secrets = new KnownSecrets();
-        secrets.AddText("", text);
-        return secrets.Hide(text);
+        if (SecretPatterns.IsSecretVariable(name, value))
+        {
+            Add(name, value);
+        }
+
+        AddText(name, value);
     }
-
-    /// <summary>Takes note of a setting, if it is a secret or has one in it.</summary>
-    public void AddSetting(string name, string value) => AddNamed(name, value, SecretPatterns.IsSecretSetting(name));
-
-    /// <summary>The same of an environment variable, an argument or a header.</summary>
-    public void AddVariable(string name, string value) =>
-        AddNamed(name, value, SecretPatterns.IsSecretVariable(name) || SecretPatterns.IsRandom(name, value));
 
     public void AddVariables(IEnumerable<(string Name, string Value)> variables)
     {
@@ -77,65 +83,67 @@ internal sealed class KnownSecrets
     /// <summary>Takes note of the secrets in a command, a URL or a template.</summary>
     public void AddText(string name, string text)
     {
-        foreach (var (before, value) in SecretPatterns.In(text))
+        foreach (var secret in SecretPatterns.In(text))
         {
-            Add(name, value, before, before.Replace(SecretPatterns.WordSeparator, ' '));
+            Add(name, secret.Value);
         }
     }
 
-    /// <param name="name">What has it.</param>
-    /// <param name="value">The secret.</param>
-    /// <param name="announcements">Behind these texts it is hidden even if it is short, or also a name.</param>
-    public void Add(string name, string value, params string[] announcements)
+    /// <summary>Takes note of a secret, and of the name behind which it is hidden even if it is ordinary.</summary>
+    public void Add(string name, string value)
     {
         // A cut may have left half of a character, which no encoder takes.
         value = Encoding.UTF8.GetString(Encoding.UTF8.GetBytes(value));
-        var anywhere = SpellingsOf(value).Where(spelling => spelling.Length >= MinLength)
-            .Select(spelling => new Secret(name, "", spelling));
-        Add(new SecretList([.. anywhere, .. announcements.Select(before => new Secret(name, before, value))], []));
+        var spellings = SpellingsOf(value).Distinct().Where(spelling => !SecretPatterns.IsOrdinary(spelling));
+        Add(new SecretList { Spellings = spellings.ToDictionary(text => text, _ => name), Assignments = [$"{name}={value}"] });
     }
 
-    public void Add(SecretList content)
+    public void Add(SecretList more)
     {
         lock (_lock)
         {
-            Array.ForEach(content.Secrets, secret => _secrets.TryAdd(secret.Before + secret.Value, secret));
-            _names.UnionWith(content.Names);
+            _known.Add(more);
             _search = null;
         }
     }
 
-    /// <summary>Leaves names as they are, even if a password is the same or a part of one.</summary>
-    public void Keep(IEnumerable<string> names) => Add(new SecretList([], [.. names]));
+    /// <inheritdoc cref="SecretList.Words"/>
+    public void AddWords(string text) => Add(new SecretList { Words = [.. Word.Matches(text).Select(word => word.Value)] });
 
-    public string Hide(string text) => Replace(text, _ => Hidden);
+    /// <inheritdoc cref="SecretList.Names"/>
+    public void Keep(IEnumerable<string> names) => Add(new SecretList { Names = [.. names] });
 
-    /// <summary>Hides only what is surely a secret, so that the text means the same to a parser.</summary>
-    public string HideCertain(string text) => Replace(text, secret => secret.IsCertain ? Hidden : secret.Value);
+    /// <summary>Hides what is known. That is enough for a text in which we may have quoted a program.</summary>
+    public string Hide(string text) => Replace(text, (_, _) => Harmless.Hidden);
 
-    /// <summary>The beginning of a text, in one line and without secrets.</summary>
+    /// <summary>The same of a setting's value.</summary>
+    public string Hide(string name, string value) => IsAssigned(name, value) ? Harmless.Hidden : Hide(value);
+
+    /// <summary>Also hides the secrets that a program's line shows by its form.</summary>
+    public string HideInLog(string line) => SecretPatterns.Replace(Hide(line), _ => Harmless.Hidden, IsAssigned);
+
+    /// <summary>Also hides the words that a program has from us, because a message of ours will quote its line.</summary>
+    public string HideInQuote(string line)
+    {
+        var known = Content;
+        return Word.Replace(HideInLog(line), word =>
+            known.Words.Contains(word.Value) && !known.Names.Contains(word.Value) ? Harmless.Hidden : word.Value);
+    }
+
+    /// <summary>The beginning of a program's text, in one line and without secrets.</summary>
     public string Excerpt(string text)
     {
         // Half of a secret would not be found, so the cut comes last.
-        var line = SafeText.Line(Hide(text));
+        var line = SafeText.Line(HideInQuote(text));
         return line.Length > MaxExcerptLength ? $"{line[..MaxExcerptLength]}..." : line;
     }
 
-    public string Replace(string text, Func<Secret, string> replacement)
-    {
-        if (IsEmpty)
-        {
-            return text;
-        }
+    /// <param name="text">May have secrets that are known.</param>
+    /// <param name="replacement">Gets the name of what has a secret, and the secret.</param>
+    public string Replace(string text, Func<string, string, string> replacement) =>
+        IsEmpty ? text : Current.Replace(text, replacement);
 
-        Search search;
-        lock (_lock)
-        {
-            search = _search ??= new(_secrets, _names);
-        }
-
-        return search.Replace(text, replacement);
-    }
+    private bool IsAssigned(string name, string value) => Content.Assignments.Contains($"{name}={value}");
 
     // Logs are read line by line, and programs escape what they print.
     private static string[] SpellingsOf(string value) =>
@@ -153,73 +161,34 @@ internal sealed class KnownSecrets
 
     private static string InJson(string value) => JsonEncodedText.Encode(value, JavaScriptEncoder.UnsafeRelaxedJsonEscaping).Value;
 
-    private void AddNamed(string name, string value, bool isSecret)
-    {
-        if (isSecret && SecretPatterns.IsLiteral(value))
-        {
-            Add(name, value, $"{name}=");
-        }
-
-        AddText(name, value);
-    }
+    // A port or a count is too short for a word.
+    private static Regex Word => field ??= new(@"(?!\d{1,5}\b)\b\w{4,}");
 
     /// <summary>Finds the secrets in one pass. Of those that begin at one place, the longest secret or name wins.</summary>
     private sealed class Search
     {
-        private readonly Dictionary<string, Secret> _secrets;
-        private readonly SearchValues<string> _texts;
-        private readonly SearchValues<string> _stops;
-        private readonly HashSet<string>.AlternateLookup<ReadOnlySpan<char>> _known;
-        private readonly int[] _longestFirst;
+        private readonly SearchValues<string> _secrets;
+        private readonly HashSet<string> _texts;
 
-        public Search(Dictionary<string, Secret> secrets, HashSet<string> names)
+        public Search(SecretList known)
         {
-            _secrets = secrets.Where(secret => !names.Contains(secret.Key)).ToDictionary();
-            _texts = SearchValues.Create([.. _secrets.Keys], StringComparison.Ordinal);
-            var known = _secrets.Keys.Concat(names.Where(name => name.AsSpan().ContainsAny(_texts))).ToHashSet();
-            _stops = SearchValues.Create([.. known, "${"], StringComparison.Ordinal);
-            _known = known.GetAlternateLookup<ReadOnlySpan<char>>();
-            _longestFirst = [.. known.Select(text => text.Length).Distinct().OrderDescending()];
+            Known.Add(known);
+            var secrets = known.Spellings.Keys.Except(known.Names).ToArray();
+            _secrets = SearchValues.Create(secrets, StringComparison.Ordinal);
+            _texts = [.. secrets, .. known.Names.Where(name => name.AsSpan().ContainsAny(_secrets))];
         }
 
-        public string Replace(string text, Func<Secret, string> replacement)
-        {
-            if (!text.AsSpan().ContainsAny(_texts))
-            {
-                return text;
-            }
+        /// <summary>A copy that no thread changes.</summary>
+        public SecretList Known { get; } = new();
 
-            var (replaced, at) = (new StringBuilder(), 0);
-            while (text.AsSpan(at).IndexOfAny(_stops) is >= 0 and var distance)
-            {
-                replaced.Append(text, at, distance);
-                at += distance;
-                var known = KnownAt(text, at);
-                var length = known?.Length ?? VariableReferences.LengthAt(text, at) ?? 1;
-                var secret = known is null ? null : _secrets.GetValueOrDefault(known);
-                replaced.Append(secret is null ? text.AsSpan(at, length) : secret.Before + replacement(secret));
-                at += length;
-            }
+        // A reference to a variable stays whole, too.
+        private Regex Texts => field ??= new(
+            string.Join('|', _texts.OrderByDescending(text => text.Length).Select(Regex.Escape).Append(@"\$\{\w+\}")));
 
-            return replaced.Append(text.AsSpan(at)).ToString();
-        }
-
-        private static bool HasLetterOrDigit(string text, int at) => at >= 0 && at < text.Length && char.IsLetterOrDigit(text[at]);
-
-        private string? KnownAt(string text, int at)
-        {
-            foreach (var length in _longestFirst.Where(length => length <= text.Length - at))
-            {
-                if (_known.TryGetValue(text.AsSpan(at, length), out var known) && !IsPartOfWord(known))
-                {
-                    return known;
-                }
-            }
-
-            return null;
-
-            bool IsPartOfWord(string known) => _secrets.GetValueOrDefault(known) is { IsOrdinary: true } secret
-                && (HasLetterOrDigit(text, at + known.Length) || (!secret.IsCertain && HasLetterOrDigit(text, at - 1)));
-        }
+        public string Replace(string text, Func<string, string, string> replacement) => text.AsSpan().ContainsAny(_secrets)
+            ? Texts.Replace(text, found => Known.Spellings.TryGetValue(found.Value, out var name) && !Known.Names.Contains(found.Value)
+                ? replacement(name, found.Value)
+                : found.Value)
+            : text;
     }
 }

@@ -1,8 +1,9 @@
+using System.Text;
 using System.Text.RegularExpressions;
 
 namespace KafkaChaos.Model;
 
-/// <summary>Tells which settings and variables are secrets, and finds the secrets in a command.</summary>
+/// <summary>Recognizes secrets in the texts that are kept whole: logs, and what a user types for a file.</summary>
 /// <remarks>A line may have megabytes, so no pattern may fail after it has read far, and then begin again nearby.</remarks>
 internal static class SecretPatterns
 {
@@ -10,13 +11,10 @@ internal static class SecretPatterns
     public const char WordSeparator = '\f';
 
     // These tell about a secret, or are the key of a record.
-    private const string NotAbout =
-        "(?!.*(file|path|location|dir|folder|class|algorithm|iterations|length|enabled?|type|name|provider|source|client.id|[._]ms"
-        + "|(partition|routing|record|message|sort|cache).?key)$)";
-
-    private const string Password = "(?:(?<!by|com|ask)pass(?:word|wd|phrase)?|pwd|secret|token|credentials?|superDigest)";
-    private const string Key = "(?:api|access|secret|account|license|auth)[_.-]?key";
-    private const string Name = $@"(?<![\w.-])(?>[\w.-]+)(?<={Password}|{Key})";
+    private const string NotAbout = """
+        ^(?!-*(ask|no)-|.*(file|path|location|dir|folder|class|algorithm|iterations|length|enabled?|type|name|provider
+            |source|client.id|[._]ms|seconds|minutes|hours|topic|exception|(partition|routing|record|message|sort|cache).?key)$)
+        """;
 
     // Secrets that are in quotes, or are a word of a list, end only there.
     private const string Quoted = """
@@ -29,19 +27,21 @@ internal static class SecretPatterns
 
     private const string Login = """["']?[^\s:%"']+:(?<secret>[^\s"']+)""";
     private const string UpToAtSign = @"(?:(?<secret>[^@\s]+)@|[^@\s]+)";
-    private const string AtLeast20 = "{20,}";
 
     private const RegexOptions Spaced = RegexOptions.IgnorePatternWhitespace;
+    private const RegexOptions AnyCase = Spaced | RegexOptions.IgnoreCase;
 
     // A command goes on after the ampersand of a URL, and in a line that continues it.
     private const string RestOfCommand = @"(?>(?:[^|;&\n]+|&(?=\w)|(?<=\\\r?)\n|\n(?=-\S|\w+/))*)";
 
-    /// <summary>Whether a setting of Kafka, ZooKeeper, a client or a plug-in holds a secret.</summary>
-    public static bool IsSecretSetting(string name) => SettingName.IsMatch(name);
+    /// <summary>Whether the name says that any value is a secret.</summary>
+    public static bool IsPasswordName(string name) => name is not "OLDPWD" && PasswordName.IsMatch(name);
 
-    /// <summary>The same of an environment variable or a header, whose names follow no list.</summary>
-    public static bool IsSecretVariable(string name) =>
-        name is not ("PWD" or "OLDPWD") && (SettingName.IsMatch(name) || VariableName.IsMatch(name));
+    /// <summary>Whether it says that a value is one, unless that is ordinary.</summary>
+    public static bool IsSecretName(string name) => IsPasswordName(name) || DoubtfulName.IsMatch(name);
+
+    /// <summary>Whether a setting, a variable or a header is a secret, by its name or by its value.</summary>
+    public static bool IsSecretVariable(string name, string value) => IsSecret(name, value) || IsRandom(name, value);
 
     /// <summary>Whether a value looks generated, as keys and tokens do.</summary>
     public static bool IsRandom(string name, string value) => Random.IsMatch(value) && !IdName.IsMatch(name);
@@ -49,24 +49,110 @@ internal static class SecretPatterns
     /// <summary>Whether a value could be a secret itself, unlike a flag, a class, or a reference to one.</summary>
     public static bool IsLiteral(string value) => !NoSecret.IsMatch(value) && !InputIds.AreIn(value);
 
-    /// <summary>The secrets in a command, a URL, a template or a list of options, each with the text that announces it.</summary>
-    public static IEnumerable<(string Before, string Value)> In(string text) =>
-        from match in InAddress.Matches(text).Concat(Announced.Matches(text)).Concat(Scoped.SelectMany(form => form.Matches(text)))
-        let secret = match.Groups["secret"]
+    /// <summary>Whether it is a short word or number, which any text may have for another reason.</summary>
+    public static bool IsOrdinary(string value) =>
+        value.Length < 4 || (value.Length < 12 && (value.All(char.IsLetter) || value.All(char.IsDigit)));
+
+    /// <summary>The secrets in a text, from left to right.</summary>
+    /// <param name="text">A command, a URL, a template, or a line of a log.</param>
+    /// <param name="isKnown">Tells of further names and values that are secrets.</param>
+    public static IEnumerable<Group> In(string text, Func<string, string, bool>? isKnown = null) =>
+        from secret in Forms.Matches(text).Concat(Scoped.SelectMany(form => form.Matches(text)))
+            .Select(match => match.Groups["secret"])
+            .Concat(BehindNames(text, isKnown))
         where secret.Success && IsLiteral(secret.Value)
-        select (text[match.Index..secret.Index], secret.Value);
+        orderby secret.Index, secret.Length descending
+        select secret;
 
-    private static Regex SettingName => field ??= new(
-        $"^{NotAbout}.*(passw(or)?d|passphrase|pwd|secret|credential|({Password}|key|license|jaas.config|user.info|key.pem"
-        + "|keystore.certificate.chain|truststore.certificates)$)",
-        RegexOptions.IgnoreCase);
+    /// <summary>Replaces each secret <see cref="In"/> a text.</summary>
+    public static string Replace(string text, Func<string, string> replacement, Func<string, string, bool>? isKnown = null)
+    {
+        var (replaced, at) = (new StringBuilder(), 0);
+        foreach (var secret in In(text, isKnown).Where(secret => secret.Index + secret.Length > at))
+        {
+            var start = Math.Max(at, secret.Index);
+            replaced.Append(text, at, start - at);
+            at = secret.Index + secret.Length;
+            replaced.Append(replacement(text[start..at]));
+        }
 
-    private static Regex VariableName => field ??= new(
-        $"webhook|^{NotAbout}(?!.*(ur[il]|host|port|sock|endpoint|domain|mode|method|mechanism|user|issuer|ttl|timeout)$)(.*[^a-z])?"
-        + "(pass|pw|token|auth|authorization|cookie|jaas|private|license|dsn|pat|pin|salt|signature)([^a-z]|$)",
-        RegexOptions.IgnoreCase);
+        return at == 0 ? text : replaced.Append(text.AsSpan(at)).ToString();
+    }
 
-    private static Regex Random => field ??= new(@"^((?=.*[0-9])(?=.*[a-z])(?=.*[A-Z])\w[\w+/=-]{19,}|[0-9a-f]{32,})\z");
+    private static bool IsSecret(string name, string value)
+    {
+        var isFolder = name == "PWD" && value.StartsWith('/');
+        var isKeyFile = name.EndsWith("key", StringComparison.OrdinalIgnoreCase) && FilePath.IsMatch(value) && !Random.IsMatch(value);
+        var isNamedSo = IsPasswordName(name) || (DoubtfulName.IsMatch(name) && !IsOrdinary(value) && !value.Contains('('));
+        return isNamedSo && IsLiteral(value) && !Choice.IsMatch(value) && !isFolder && !isKeyFile;
+    }
+
+    // Only a value that may be a secret is read, because another one may have further names in it.
+    private static IEnumerable<Group> BehindNames(string text, Func<string, string, bool>? isKnown)
+    {
+        var label = Label.Match(text);
+        while (label.Success)
+        {
+            var (name, end) = (label.Groups["name"].Value, label.Index + label.Length);
+            var isNamedSo = IsSecretName(name);
+            var value = (isNamedSo ? Value : ShortValue).Match(text, end).Groups["secret"];
+            if (value.Success && ((isNamedSo && IsSecret(name, value.Value)) || isKnown?.Invoke(name, value.Value) == true))
+            {
+                yield return value;
+            }
+
+            label = Label.Match(text, isNamedSo && value.Success ? value.Index + value.Length : end);
+        }
+    }
+
+    private static Regex PasswordName => field ??= new(
+        $"""
+        webhook|{NotAbout}.*(passw(or)?d|passphrase|pwd|secret|credential|superDigest
+            |(api|access|account|license|auth|private|master|signing|encryption|keystore|ssl)[_.-]?key(?![a-z])
+            |((?<!by|com|ask)pass|token|license|jaas.config|user.info|key.pem|certificate.chain|truststore.certificates)$
+            |(?<![a-z])((pass|pw)(?![a-z])|(auth|authorization|cookie|dsn|pat|pin|salt|signature)$))
+        """,
+        AnyCase);
+
+    private static Regex DoubtfulName => field ??= new(
+        $"""
+        {NotAbout}(?!.*(ur[il]|host|port|sock|endpoint|domain|mode|method|mechanism|user|issuer|ttl|timeout
+            |serializer|converter|strategy|field|prefix|format)$)
+        .*(key$|(?<![a-z])(key|token|auth|authorization|cookie|jaas|private|license|dsn|pat|pin|salt|signature)(?![a-z]))
+        """,
+        AnyCase);
+
+    // A name and what leads to its value: a sign, a tag's end, a second text in quotes, or the space behind an option.
+    // A colon without a space may belong to a path, an address or a shell's variable.
+    private static Regex Label => field ??= new(
+        """
+        (?<![\w.-])(?!(?i:key)(?![\w.-]))(?<name>(?>[\w.-]+))
+        (?:(?:\\?["']\]?)?(?>[\ \t]*)(?:=>|:?=|(?<![/@][\w.-]+):(?![?+/]|[-=]?\}|\d+[/,]|\d{2,5}\b)|:(?=[\s"'])|(?<=["']\s*):)
+            (?:(?>\s*)(?=\\?["'])|(?>[\ \t]*))
+        |(?<=<[\w.-]+)>
+        |["'](?>[\s,]*)(?:["']?value["']?(?>\s*)[:=](?>\s*))?(?=["'])(?!.[^"']{0,99}["']\s*:)
+        |(?<=(?<![\w.-])-[\w.-]+)(?>\s+)(?!-))
+        """,
+        Spaced);
+
+    private static Regex Value => field ??= new(
+        $$"""
+        \G(?:{{Quoted}}|(?<=[^=]>)(?<secret>[^<]{1,999})</
+        |["']?(?:(?:basic|bearer|digest|token|apikey|negotiate|ntlm|oauth|splunk)(?:\ |%20))?
+            (?<secret>(?<=\s)[^\s"';]+|[^\s"';&]+))
+        """,
+        AnyCase);
+
+    private static Regex ShortValue => field ??= new("""\G\\?["']?(?<secret>\w{1,11})\b""");
+
+    private static Regex Choice => field ??= new(
+        @"^(none|null|true|false|required|requested|want|need|optional|\[hidden\])[,)}\]]*\z", RegexOptions.IgnoreCase);
+
+    private static Regex FilePath => field ??= new(@"^[\w.~-]*(/[\w.-]+)+\z");
+
+    // A name such as BillingService2Group is made of words.
+    private static Regex Random => field ??= new(
+        @"^((?=.*[0-9])(?=.*[a-z])(?=.*[A-Z])(?!(?>[A-Z]?[a-z]{2,}|V?\d+|[_/-])+\z)\w[\w+/=-]{19,}|[0-9a-f]{32,})\z");
 
     private static Regex IdName => field ??= new("(commit|sha|revision|cluster.?id)$", RegexOptions.IgnoreCase);
 
@@ -80,31 +166,26 @@ internal static class SecretPatterns
         """,
         RegexOptions.IgnorePatternWhitespace);
 
-    // A word without an at sign is matched without a secret, so that the search goes on after it.
-    private static Regex InAddress => field ??= new(
-        $"""
-        ://(?:[^/:@\s]*:(?:(?<secret>[^/\s]+)@|(?!\d+/){UpToAtSign})|(?<secret>\w{AtLeast20})@)
-        |jdbc:oracle:\w+:\w+/{UpToAtSign}
-        """,
-        RegexOptions.IgnoreCase | Spaced);
-
-    private static Regex Announced => field ??= new(
-        $"""
-        <{Name}>(?<secret>[^<]+)<
-        |(?<![\w.-])(?:authorization["']?\s?:\s*["']?(?:\w+\ )?|cookie:\s*|bearer\ )(?<secret>[^\s"']+)
-        |{Name}(?:=|\\?"\s?:\s?|:\ ){Assigned}
-        |(?<![\w.-])(?:(?>[\w.-]+)(?<=[\w.-]key)|(?<=[?&])(?:key|sig|signature)|(?<!@)user_[\w.@-]+(?==\\?"))=(?![~.]?/){Assigned}
-        |(?=-)(?!--?(?:ask|no)-){Name}\s+{Argument}
+    // An address without an at sign is matched without a secret, so that the search goes on after it.
+    private static Regex Forms => field ??= new(
+        $$"""
+        ://(?:[^/:@\s]*:(?:(?<secret>[^/\s]+)@|(?!\d+/){{UpToAtSign}})|(?<secret>\w{20,})@)
+        |jdbc:oracle:\w+:\w+/{{UpToAtSign}}
+        |(?<=\w):(?<secret>[^\s@/:]{1,99})@(?!sha256)[\w.-]{1,99}(?:\(|:\d)
+        |(?<secret>-----BEGIN[A-Z\ ]*PRIVATE\ KEY(?:\ BLOCK)?-----(?>(?:[^-]+|-(?!----))*)(?:-----END[A-Z\ ]*-----)?)
+        |\b(?<secret>(?-i:gh[pousr]_|github_pat_|glpat-|xox[abp]-|[sr]k_live_|AKIA|eyJ|hooks\.slack\.com/)[\w./-]{16,})
+        |\b(?:bearer\ (?<secret>[^\s"']+)|cookie:\ *(?<secret>[^"'\n\f]+))
+        |(?:[?&](?:key|sig)=|\buser_[\w.@-]{1,99}\ *=\ *(?=\\?")){{Assigned}}
         |\b(?:identified\s+by|password)\s+'(?<secret>[^']+)'
-        |\b(?:echo|printf)\s+{Argument}(?<!\s)(?=\s*\|\s*(?:ssh\b[^|;&\n]*\s["']?)?sudo\s+(?:-\w+\s+)*-\w*S)
-        |-pass(?:in|out)?\s+pass:{Argument}
+        |\b(?:echo|printf)\s+{{Argument}}(?<!\s)(?=\s*\|\s*(?:ssh\b[^|;&\n]*\s["']?)?sudo\s+(?:-\w+\s+)*-\w*S)
+        |-pass(?:in|out)?\s+pass:{{Argument}}
         |(?-i:
-            \bsshpass\s+(?:-\w\s+)*?-p\s*{Argument}
-            |-p(?<=\s-[ulU]\s+\S+\s+-p)\s+(?![\d:]+(?:\s|$)|/){Argument}
-            |-pw\s+{Argument}
+            \bsshpass\s+(?:-\w\s+)*?-p\s*{{Argument}}
+            |-p(?<=\s-[ulU]\s+\S+\s+-p)\s+(?![\d:]+(?:\s|$)|/){{Argument}}
+            |-pw\s+{{Argument}}
             |-U\s*["']?(?:(?!-U[^%])[^\s:%"'])+%(?<secret>[^\s"']+))
         """,
-        RegexOptions.IgnoreCase | Spaced);
+        AnyCase);
 
     private static ScopedPattern[] Scoped => field ??=
     [

@@ -5,12 +5,12 @@ namespace KafkaChaos.Model;
 /// <summary>The <c>${NAME}</c> by which a scenario takes a value from the user's environment.</summary>
 internal static class VariableReferences
 {
-    private const string Pattern = @"\$\{([A-Za-z_][A-Za-z0-9_]*)\}";
+    /// <summary>Begins the variables that are filled in everywhere, and that stand for what a stored file lacks.</summary>
+    public const string OwnPrefix = "KAFKACHAOS_SECRET_";
+
+    public static bool IsOwn(string name) => name.StartsWith(OwnPrefix, StringComparison.Ordinal);
 
     public static IEnumerable<string> In(string text) => Reference.Matches(text).Select(found => found.Groups[1].Value);
-
-    /// <returns>Null unless a reference begins at that place.</returns>
-    public static int? LengthAt(string text, int at) => ReferenceHere.Match(text, at) is { Success: true } found ? found.Length : null;
 
     /// <summary>Replaces each by a value.</summary>
     public static string Replace(string text, Func<string, string> valueOf) =>
@@ -22,7 +22,5 @@ internal static class VariableReferences
     public static string Expand(string text, Func<string, bool>? isMeant = null) => Reference.Replace(text, found =>
         (isMeant?.Invoke(found.Groups[1].Value) == false ? null : UserEnvironment.Variable(found.Groups[1].Value)) ?? found.Value);
 
-    private static Regex Reference => field ??= new(Pattern);
-
-    private static Regex ReferenceHere => field ??= new($@"\G{Pattern}");
+    private static Regex Reference => field ??= new(@"\$\{([A-Za-z_][A-Za-z0-9_]*)\}");
 }

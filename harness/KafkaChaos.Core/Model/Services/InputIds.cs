@@ -31,16 +31,16 @@ internal sealed class InputIds(int prefix)
     // No Unix time of this century begins with such a digit.
     public static InputIds For(ServiceFeed feed)
     {
-        var isShort = feed.Templates.Any(template => template.Contains(ShortPlaceholder, StringComparison.Ordinal));
+        var isShort = feed.Templates.Any(template => template.Reveal().Contains(ShortPlaceholder, StringComparison.Ordinal));
         return new(isShort ? Random.Shared.Next(500, 1000) : Random.Shared.Next(50_000, 100_000));
     }
 
-    public static bool AreIn(string? template) =>
-        template is not null && Placeholders.Any(placeholder => template.Contains(placeholder, StringComparison.Ordinal));
+    public static bool AreIn(PrivateText template) =>
+        Placeholders.Any(placeholder => template.Reveal().Contains(placeholder, StringComparison.Ordinal));
 
     public string Of(int number) => (((long)prefix * Count) + number).ToString(CultureInfo.InvariantCulture);
 
-    public string Fill(string template, int number) => template
+    public string Fill(PrivateText template, int number) => template.Reveal()
         .Replace(Placeholder, Of(number), StringComparison.Ordinal)
         .Replace(ShortPlaceholder, Of(number), StringComparison.Ordinal)
         .Replace(UuidPlaceholder, $"00000000-0000-4000-8000-{Of(number).PadLeft(Length, 'a')}", StringComparison.Ordinal);

@@ -50,18 +50,18 @@ internal sealed record TeamService(string Name, ServiceFeed Input)
     public string? Image { get; init; }
 
     /// <summary>Replaces the image's command; empty to keep that.</summary>
-    public IReadOnlyList<string> Command { get; init; } = [];
+    public IReadOnlyList<PrivateText> Command { get; init; } = [];
 
     /// <summary>The program and arguments that are the service on the user's machine; empty for a container.</summary>
-    public IReadOnlyList<string> HostCommand { get; init; } = [];
+    public IReadOnlyList<PrivateText> HostCommand { get; init; } = [];
 
     /// <summary>A shell command that runs on the user's machine before the first input; null if there is none.</summary>
-    public string? SetUp { get; init; }
+    public PrivateText? SetUp { get; init; }
 
     /// <summary>The full path at which commands on the user's machine run.</summary>
     public string Folder { get; init; } = "";
 
-    public IReadOnlyDictionary<string, string> Environment { get; init; } = ImmutableDictionary<string, string>.Empty;
+    public IReadOnlyDictionary<string, PrivateText> Environment { get; init; } = ImmutableDictionary<string, PrivateText>.Empty;
 
     /// <summary>Addresses at which it expects Kafka, beside those that its files show.</summary>
     public IReadOnlyList<string> Brokers { get; init; } = [];
@@ -80,7 +80,7 @@ internal sealed record TeamService(string Name, ServiceFeed Input)
     public IReadOnlyList<string> NamedLogs { get; init; } = [];
 
     /// <summary>A shell command that prints the ids that have arrived; null if there is none.</summary>
-    public string? OutputCommand { get; init; }
+    public PrivateText? OutputCommand { get; init; }
 
     /// <summary>The service in whose container that command runs, or <see cref="Localhost"/>; null for this one.</summary>
     public string? OutputContainer { get; init; }
@@ -147,7 +147,7 @@ internal sealed record TeamService(string Name, ServiceFeed Input)
 }
 
 /// <summary>The inputs of a service: records of a topic, or HTTP requests. Each text is a template.</summary>
-internal sealed record ServiceFeed(string? Topic, string? Url)
+internal sealed record ServiceFeed(string? Topic, PrivateText? Url)
 {
     public const string DefaultValue = """{"id":"{id}"}""";
     public const double DefaultRate = 10;
@@ -158,17 +158,20 @@ internal sealed record ServiceFeed(string? Topic, string? Url)
 
     public string Method { get; init; } = "POST";
 
-    public string Key { get; init; } = InputIds.Placeholder;
+    public PrivateText Key { get; init; } = InputIds.Placeholder;
 
-    public string Value { get; init; } = DefaultValue;
+    public PrivateText Value { get; init; } = DefaultValue;
 
-    public IReadOnlyDictionary<string, string> Headers { get; init; } = ImmutableDictionary<string, string>.Empty;
+    public IReadOnlyDictionary<string, PrivateText> Headers { get; init; } = ImmutableDictionary<string, PrivateText>.Empty;
 
     /// <summary>The marker in a record of the topic that takes the place of key and value; null if there is none.</summary>
     public string? Sample { get; init; }
 
     /// <summary>The texts that are sent with each input.</summary>
-    public IEnumerable<string> Templates => [Url ?? Key, Method == "GET" ? "" : Value, .. Headers.Values];
+    public IEnumerable<PrivateText> Templates => [Url ?? Key, Method == "GET" ? "" : Value, .. Headers.Values];
+
+    /// <summary>The scheme, the host and the port of its URL; null for a topic.</summary>
+    public Uri? Address => Url is null ? null : new(Harmless.Url(Url.Reveal(), _ => ""));
 
     /// <summary>Null leaves the rate to the warm-up.</summary>
     public double? StatedRate { get; init; }

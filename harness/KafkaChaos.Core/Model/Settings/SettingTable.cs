@@ -25,6 +25,8 @@ internal sealed class SettingTable
 
     public static SettingTable Topics { get; } = new("topic");
 
+    public static SettingTable Librdkafka => field ??= new("librdkafka");
+
     /// <summary>Kafka's own classes that a setting can name.</summary>
     public static SettingTable Classes { get; } = new("classes");
 

@@ -47,7 +47,13 @@ internal sealed record StatedSetting(string Name, string? Value, string? Place =
     /// <summary>Those of its classes that no release of Kafka has.</summary>
     public IEnumerable<string> PlugIns => Classes.Where(name => SettingTable.Classes.Find(name) is null);
 
-    public override string ToString() => Value is null ? Name : $"{Name}={Value}";
+    /// <summary>As in a file. It is for comparisons, and not for messages.</summary>
+    public string Line => Value is null ? Name : $"{Name}={Value}";
+
+    /// <summary>Its value if that may be printed, and otherwise null.</summary>
+    public string? Shown => Value is not null && Harmless.IsSetting(Name, Value) ? Value : null;
+
+    public override string ToString() => Shown is null ? Name : Line;
 
     private static Regex ListenerPrefix => field ??= new(
         @"^listener\.name\.[^.]+\.([^.]+\.(?=sasl\.|connections\.max\.reauth))?");

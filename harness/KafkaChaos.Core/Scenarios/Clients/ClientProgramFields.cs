@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Text.RegularExpressions;
 using KafkaChaos.Model;
 
@@ -30,12 +29,12 @@ internal static class ClientProgramFields
     private static readonly Field<string> Version = new(
         "version", Words.Version, "With client: java, the Kafka release that it comes from. Default: the cluster's.");
 
-    private static readonly Field<IReadOnlyList<Placed<string>>> Command = new(
-        "command", new ListReader<string>("words", Words.Text("a word")), "With image, what runs in place of its entry point.");
+    private static readonly Field<IReadOnlyList<Placed<PrivateText>>> Command = new(
+        "command", new ListReader<PrivateText>("words", Words.Private("a word")), "With image, what runs in place of its entry point.");
 
-    private static readonly Field<IReadOnlyList<Named<string>>> Environment = new(
+    private static readonly Field<IReadOnlyList<Named<PrivateText>>> Environment = new(
         "env",
-        new NamedReader<string>("values", Words.Matching("a name such as BROKERS", VariablePattern), Words.Text("a value")),
+        new NamedReader<PrivateText>("values", Words.Matching("a name such as BROKERS", VariablePattern), Words.Private("a value")),
         "With image, its environment variables. ${NAME} takes a value from KafkaChaos's environment.");
 
     private static readonly Field<string> Zone = new(
@@ -50,7 +49,7 @@ internal static class ClientProgramFields
     {
         var (library, image) = (section.Get(Client)?.Value, section.Get(Image)?.Value);
         var (version, zone, step) = (section.Get(Version)?.Value, section.Get(Zone)?.Value, section.Get(StartsDuring)?.Value);
-        var (command, variables) = (section.Get(Command)?.Value ?? [], section.Get(Environment)?.Value ?? []);
+        var (command, variables) = (section.Get(Command)?.Value ?? [], ServiceReader.Map(section.Get(Environment)));
         var kinds = new[] { section.Has(Client), section.Has(Image), tunedJava is not null }.Count(isGiven => isGiven);
         if (kinds > 1)
         {
@@ -77,8 +76,7 @@ internal static class ClientProgramFields
             IsTuned = tunedJava is not null,
             Image = image,
             Command = [.. command.Select(word => word.Value)],
-            Environment = variables.Where(variable => variable.Value is not null)
-                .ToImmutableDictionary(variable => variable.Name.Value, variable => variable.Value!.Value),
+            Environment = variables,
             Zone = zone,
             StartsDuring = step,
         };

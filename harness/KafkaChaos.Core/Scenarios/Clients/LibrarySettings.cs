@@ -6,45 +6,15 @@ namespace KafkaChaos.Scenarios;
 /// <summary>The settings that each client library has, and what it does without them.</summary>
 internal static class LibrarySettings
 {
-    // Addresses, logins, classes of the application and what KafkaChaos owns are not among these.
-    private const string JavaCommon = """
-        client.rack connections.max.idle.ms enable.metrics.push metadata.max.age.ms metadata.recovery.strategy
-        metadata.recovery.rebootstrap.trigger.ms receive.buffer.bytes reconnect.backoff.max.ms reconnect.backoff.ms
-        request.timeout.ms retry.backoff.max.ms retry.backoff.ms send.buffer.bytes socket.connection.setup.timeout.max.ms
-        socket.connection.setup.timeout.ms client.dns.lookup
-        """;
-
-    private const string JavaProducer = """
-        batch.size buffer.memory compression.type compression.gzip.level compression.lz4.level compression.zstd.level
-        delivery.timeout.ms linger.ms max.block.ms max.in.flight.requests.per.connection max.request.size
-        metadata.max.idle.ms partitioner.adaptive.partitioning.enable partitioner.availability.timeout.ms retries
-        transaction.timeout.ms
-        """;
-
-    private const string JavaConsumer = """
-        allow.auto.create.topics auto.commit.interval.ms check.crcs default.api.timeout.ms fetch.max.bytes fetch.max.wait.ms
-        fetch.min.bytes group.protocol group.remote.assignor heartbeat.interval.ms max.partition.fetch.bytes
-        max.poll.interval.ms max.poll.records partition.assignment.strategy session.timeout.ms
-        """;
-
-    private const string KafkaJsCommon = """
-        authenticationTimeout connectionTimeout enforceRequestTimeout requestTimeout metadataMaxAge maxInFlightRequests
-        allowAutoTopicCreation retry.maxRetryTime retry.initialRetryTime retry.factor retry.multiplier retry.retries
-        """;
-
-    private const string KafkaJsConsumer =
-        "sessionTimeout rebalanceTimeout heartbeatInterval maxBytesPerPartition minBytes maxBytes maxWaitTimeInMs rackId";
-
     /// <summary>Those of Java's producer and consumer.</summary>
-    public static IEnumerable<string> OfJava =>
-        NamesOf(ClientLibrary.Java, isProducer: true).Union(NamesOf(ClientLibrary.Java, isProducer: false));
+    public static IEnumerable<string> OfJava => ClientSettingNames.OfBoth(ClientLibrary.Java);
 
     /// <summary>Whether Java's or librdkafka's client has a setting that a scenario may give it.</summary>
     public static bool Has(ClientLibrary library, bool isProducer, string name) => library == ClientLibrary.Librdkafka
         ? Known(isProducer).Find(name) is { } known
             && known.Only.All(role => role == (isProducer ? "P" : "C"))
             && OwnedSettings.Reason(isProducer ? OwnedClientSettings.Producer : OwnedClientSettings.Consumer, name) is null
-        : NamesOf(library, isProducer).Contains(name);
+        : ClientSettingNames.Of(library, isProducer).Contains(name);
 
     /// <summary>Reports what the client's library would refuse or ignore.</summary>
     /// <returns>The settings by the names that the library takes.</returns>
@@ -90,19 +60,11 @@ internal static class LibrarySettings
 
     private static KnownSettings Known(bool isProducer) => isProducer ? KnownSettings.Producer : KnownSettings.Consumer;
 
-    private static string[] NamesOf(ClientLibrary library, bool isProducer)
-    {
-        var names = library == ClientLibrary.Java
-            ? $"{JavaCommon} {(isProducer ? JavaProducer : JavaConsumer)}"
-            : $"{KafkaJsCommon} {(isProducer ? "timeout" : KafkaJsConsumer)}";
-        return names.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries);
-    }
-
     // Both libraries ignore a name that they don't know, and the run would test the stock value.
     private static void CheckNames(
         ClientLibrary library, bool isProducer, YamlMap written, IReadOnlyDictionary<string, string> read, string key, Problems problems)
     {
-        var names = NamesOf(library, isProducer);
+        var names = ClientSettingNames.Of(library, isProducer);
         var subject = $"the {(isProducer ? "producer" : "consumer")} of {library.Name}";
         foreach (var name in written.Entries.Select(entry => entry.Key).Where(name => read.ContainsKey(name.Value) && !names.Contains(name.Value)))
         {

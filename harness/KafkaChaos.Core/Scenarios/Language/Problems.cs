@@ -11,6 +11,8 @@ internal sealed class Problems
     private readonly List<Problem> found = [];
     private readonly HashSet<Problem> keptErrors = new(new SameText());
 
+    private readonly List<IEnumerable<string>> withheld = [];
+
     private int leftOut;
 
     internal bool HasErrors => Errors > 0;
@@ -25,7 +27,8 @@ internal sealed class Problems
     internal IReadOnlyList<Problem> InOrder()
     {
         var files = found.Select(problem => problem.File).Distinct().ToList();
-        var kept = found.Distinct(new SameText())
+        var privateTexts = found.Count == 0 ? [] : withheld.SelectMany(texts => texts).ToHashSet();
+        var kept = found.Distinct(new SameText()).Select(problem => Without(privateTexts, problem))
             .OrderBy(problem => files.IndexOf(problem.File)).ThenBy(problem => problem.Line).ThenBy(problem => problem.Column)
             .ToList();
         if (leftOut > 0)
@@ -37,19 +40,15 @@ internal sealed class Problems
         return kept;
     }
 
-    /// <summary>A line such as <c>sasl.password=VALUE</c> is one word to YAML, which an error would print.</summary>
+    /// <summary>No problem shows these texts. They are listed only if there is a problem.</summary>
+    internal void Withhold(IEnumerable<string> texts) => withheld.Add(texts);
+
     internal void Add(Problem problem)
     {
-        if (problem.Severity == Severity.Error && !KeepsError(problem))
+        if (problem.Severity != Severity.Error || KeepsError(problem))
         {
-            return;
+            found.Add(problem);
         }
-
-        found.Add(problem with
-        {
-            Key = WithoutPassword(problem.Key),
-            Given = problem.Given is null || IsOfSecret(problem) ? null : KnownSecrets.HideOwn(WithoutPassword(problem.Given)),
-        });
     }
 
     internal void Error(Position at, string key, string message, string? given = null, IEnumerable<string>? allowed = null) =>
@@ -75,15 +74,22 @@ internal sealed class Problems
         return false;
     }
 
-    // Where the key itself is the mistake, it is what was given.
-    private static bool IsOfSecret(Problem problem) =>
-        SecretPatterns.IsSecretSetting(problem.Key) && !problem.Key.EndsWith(problem.Given!, StringComparison.Ordinal);
+    // Where the key itself is the error, it is what was given.
+    private static Problem Without(HashSet<string> privateTexts, Problem problem)
+    {
+        var key = AfterName.Replace(problem.Key, "$1...");
+        var isShown = problem.Given is { } given && !privateTexts.Contains(given)
+            && (key == problem.Key || !problem.Key.EndsWith(given, StringComparison.Ordinal));
+        return problem with
+        {
+            Key = key,
+            Given = isShown ? KnownSecrets.HideOwn(Harmless.WithoutLogins(problem.Given!)) : null,
+        };
+    }
 
-    private static string WithoutPassword(string text) => Password.Replace(text, "$1...");
-
-    private static Regex Password => field ??= new(
-        @"((?:password|secret|jaas\.config)\s*[=:]).+",
-        RegexOptions.IgnoreCase | RegexOptions.Singleline | RegexOptions.CultureInvariant);
+    // A line such as NAME=VALUE is one word to YAML, and so becomes a key.
+    private static Regex AfterName => field ??= new(
+        @"(=|(?<=\b(env|headers|settings|faults)\.[\w.-]*)[^\w.\[\]-]).+", RegexOptions.Singleline);
 
     // A part that an alias repeats would report the same mistake at the same place each time it is read.
     private sealed class SameText : IEqualityComparer<Problem>

@@ -7,7 +7,7 @@ internal static class Words
 {
     // Its host must not look like an option of ssh.
     private static readonly Regex EnginePattern = new(
-        @"^(unix:///\S+|tcp://[A-Za-z0-9][A-Za-z0-9._-]*:[0-9]{1,5}|ssh://([A-Za-z0-9_][A-Za-z0-9._-]*@)?[A-Za-z0-9][A-Za-z0-9._-]*(:[0-9]{1,5})?)\z",
+        @"^(unix:///\S+|tcp://[A-Za-z0-9][A-Za-z0-9._-]*:[0-9]{1,5}|ssh://([A-Za-z0-9_][A-Za-z0-9._-]*@|\$\{KAFKACHAOS_SECRET_\w+\}@)?[A-Za-z0-9][A-Za-z0-9._-]*(:[0-9]{1,5})?)\z",
         RegexOptions.CultureInvariant);
 
     private static readonly Regex IPv4Pattern = new(
@@ -116,6 +116,8 @@ internal static class Words
             (value, refusal) = (text.Trim(), "");
             return value.Length > 0;
         });
+
+    internal static PrivateReader Private(string expected) => new(Text(expected));
 
     internal static Reader<T> Choice<T>(params (string Word, T Meaning)[] choices) => Choice(false, choices);
 

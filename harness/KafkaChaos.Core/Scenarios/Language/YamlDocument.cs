@@ -1,3 +1,4 @@
+using System.Text;
 using YamlDotNet.Core;
 using YamlDotNet.Core.Events;
 
@@ -46,6 +47,22 @@ internal sealed class YamlDocument
 
     /// <summary>All documents of a file that another program reads; empty where none can be made out, and then a problem says why.</summary>
     internal static IReadOnlyList<YamlNode> ParseForeign(string text, string file, Problems problems) => Parse(text, file, problems, document => document.Roots(), isForeign: true) ?? [];
+
+    /// <summary>A well-formed text without its comments. All else stays in its line and column.</summary>
+    internal static string WithoutComments(string text)
+    {
+        var (scanner, kept, at) = (new Scanner(new StringReader(text), skipComments: false), new StringBuilder(), 0);
+        while (scanner.MoveNext())
+        {
+            if (scanner.Current is YamlDotNet.Core.Tokens.Comment comment)
+            {
+                kept.Append(text.AsSpan(at..(int)comment.Start.Index).TrimEnd(" \t"));
+                at = (int)comment.End.Index;
+            }
+        }
+
+        return kept.Append(text.AsSpan(at)).ToString();
+    }
 
     private static T? Parse<T>(string text, string file, Problems problems, Func<YamlDocument, T> read, bool isForeign)
         where T : class
@@ -129,6 +146,7 @@ internal sealed class YamlDocument
 
         parser.Consume<DocumentStart>();
         var root = Node(1);
+        problems.Withhold(SecretKeys.PrivateTextsIn(root));
         parser.Consume<DocumentEnd>();
         if (parser.Accept<DocumentStart>(out _))
         {
@@ -206,17 +224,16 @@ internal sealed class YamlDocument
                 : throw new UnreadableYamlException(at, $"aliases repeat more than {excess}; they must not multiply");
         }
 
-        // In a team's file, the name may be a password.
-        throw new UnreadableYamlException(at, isForeign
-            ? "no anchor stands complete above this alias; if it is a value that begins with *, put it in quotes"
-            : $"no anchor &{alias.Value.Value} stands complete above this alias");
+        // The name may be a password.
+        throw new UnreadableYamlException(
+            at, "no anchor stands complete above this alias; if it is a value that begins with *, put it in quotes");
     }
 
     private AnchorName RefuseTag(NodeEvent node, Position at)
     {
         if (!node.Tag.IsEmpty && !isForeign)
         {
-            problems.Error(at, "", "tags are not read, and never name a type; remove it", node.Tag.Value);
+            problems.Error(at, "", "tags are not read, and never name a type; remove it, or put a value that begins with ! in quotes");
         }
 
         return node.Anchor;

@@ -26,6 +26,9 @@ internal sealed record YamlScalar(Position At, string Value, bool Plain) : YamlN
     /// <summary>A word that stands in no file.</summary>
     internal static YamlScalar Of(string text) => new(default, text, Plain: true);
 
+    /// <summary>The text before its variables were filled in; null if it has none.</summary>
+    internal string? Written { get; init; }
+
     internal bool IsNothing => Plain && Value is "" or "~" or "null" or "Null" or "NULL";
 
     internal override string Said => IsNothing ? "nothing" : Value;

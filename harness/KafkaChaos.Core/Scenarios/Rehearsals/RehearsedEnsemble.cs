@@ -136,7 +136,7 @@ internal sealed class RehearsedEnsemble
     {
         if (ZooKeeperKeys.IsPlugIn(setting) && _software.TeamImage is not { HasEveryRelease: true })
         {
-            return $"the plug-in {setting.Value}";
+            return $"the plug-in {setting.Shown ?? setting.Name}";
         }
 
         if (setting.Name.StartsWith("quorum.auth.", StringComparison.Ordinal) && HasKerberos(ZooKeeperFact.QuorumLogin))

@@ -17,7 +17,7 @@ internal sealed class SampleTopicChoice
     {
         _topology = topology;
         var sets = stated.All.Where(CanApply).GroupBy(setting => setting.Topic!)
-            .DistinctBy(topic => string.Join('\n', topic.Select(setting => $"{setting}").Order(StringComparer.Ordinal)))
+            .DistinctBy(topic => string.Join('\n', topic.Select(setting => setting.Line).Order(StringComparer.Ordinal)))
             .ToList();
         Topics =
             [Sample(0, "defaults", []), .. sets.Take(MostSets).Select((set, index) => Sample(index + 1, set.Key, set))];

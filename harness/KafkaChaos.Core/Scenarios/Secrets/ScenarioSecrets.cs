@@ -2,23 +2,22 @@ using KafkaChaos.Model;
 
 namespace KafkaChaos.Scenarios;
 
-/// <summary>Finds the secrets of a scenario that is being read, and fills in those that come from the environment.</summary>
-internal sealed class ScenarioSecrets
+/// <summary>Fills in the variables of a scenario that is being read, and notes what its programs must not print.</summary>
+internal sealed class ScenarioSecrets(Reading reading)
 {
     private readonly List<YamlNode> _files = [];
     private readonly List<KeyedText> _undoCommands = [];
     private readonly List<string> _missing = [];
+    private readonly KnownSecrets _known = new();
 
-    public KnownSecrets Known { get; } = new();
-
-    /// <summary>The variables for secrets that are not set.</summary>
+    /// <summary>The variables that a run needs, and that are not set.</summary>
     public IReadOnlyList<string> Missing => [.. _missing.Distinct()];
 
     /// <param name="root">A scenario, or its topology's file.</param>
-    /// <param name="fillsIn">False if nothing will run, so that the result doesn't depend on the environment.</param>
-    public YamlNode Read(YamlNode root, bool fillsIn)
+    public YamlNode Read(YamlNode root)
     {
         _files.Add(root);
+        reading.Problems.Withhold(SecretKeys.PrivateTextsIn(root));
         return SecretKeys.Change(root, text =>
         {
             if (text.Kind is TextKind.Name or TextKind.Sentence)
@@ -27,54 +26,77 @@ internal sealed class ScenarioSecrets
             }
 
             Note(text);
-            return fillsIn ? FillIn(text) : text.Value;
+            return reading.FillsIn && !text.IsOfRunbook && text.Section != RootReader.ClusterKey ? FillIn(text) : text.Value;
         });
     }
 
-    /// <summary>Protects the names of all that was read.</summary>
+    /// <summary>Protects the names of all that was read, and refuses a password in a running cluster's commands.</summary>
     /// <param name="topology">Has the names that its file doesn't spell out.</param>
     public KnownSecrets Complete(Topology? topology)
     {
-        if (!Known.IsEmpty)
+        if (!_known.IsEmpty || _known.Content.Words.Count > 0)
         {
-            Known.Keep(_files.SelectMany(SecretKeys.NamesIn).Concat(topology?.Nodes.Select(node => node.Name) ?? []));
+            var nodes = topology?.Nodes.Select(node => node.Name) ?? [];
+            _known.Keep(_files.SelectMany(SecretKeys.NamesIn).Concat(nodes).Append(TeamService.Localhost));
         }
 
-        return Known;
-    }
-
-    /// <summary>A running cluster's commands are stored whole, because whoever heals it after a crash needs them.</summary>
-    public void RefuseInUndoCommands(Problems problems)
-    {
+        // These commands are stored whole, because whoever heals the cluster after a crash needs them.
         const string Message = "has a password, which the run's folder would keep for healing; "
             + "write ${NAME} in its place, and set that environment variable";
-        foreach (var command in _undoCommands.Where(command => Known.HideCertain(command.Value) != command.Value))
+        foreach (var command in _undoCommands.Where(command => _known.HideInLog(command.Value) != command.Value))
         {
-            problems.Error(command.At, $"{command.Section}.{command.Parent}.{command.Key}", Message, Known.HideCertain(command.Value));
+            reading.Problems.Error(command.At, $"{command.Section}.{command.Parent}.{command.Key}", Message);
         }
+
+        return _known;
     }
 
-    // A running cluster and a service fill their variables in when they use them. In a command, others are for its shell.
-    private static string FillIn(KeyedText text) => text switch
+    private static bool IsPassword(KeyedText text) => text.Kind is TextKind.Setting or TextKind.Variable
+        && SecretPatterns.IsSecretName(text.Key) && !Harmless.IsSetting(text.Key, text.Value);
+
+    // A service fills its other variables in when it uses them. In a command, those are for its shell.
+    private string FillIn(KeyedText text)
     {
-        { Section: RootReader.ClusterKey } or { Section: ServiceReader.Key, Kind: TextKind.Variable } => text.Value,
-        _ when text.Kind == TextKind.Variable || text.IsSecret => VariableReferences.Expand(text.Value),
-        _ => VariableReferences.Expand(text.Value, StoredScenario.IsOwnVariable),
-    };
+        var takesAny = text.Section != ServiceReader.Key && (text.Kind == TextKind.Variable || IsPassword(text));
+        var filled = VariableReferences.Expand(text.Value, VariableReferences.IsOwn);
+        filled = takesAny ? VariableReferences.Expand(filled) : filled;
+        if (filled != text.Value)
+        {
+            reading.Problems.Withhold(filled.Split(SecretPatterns.WordSeparator));
+            RefuseIfJudged(text, filled);
+        }
+
+        return filled;
+    }
+
+    // Without such a value, the stored run could not be judged again.
+    private void RefuseIfJudged(KeyedText text, string filled)
+    {
+        var known = SettingTable.Brokers.Find(text.Key) ?? SettingTable.Topics.Find(text.Key)
+            ?? ZooKeeperKeys.Table.Find(text.Key) ?? SettingTable.Librdkafka.Find(text.Key);
+        var isTyped = known?.Expected(text.Value) is not null || double.TryParse(filled, out _);
+        if (text.Kind == TextKind.Setting && Harmless.IsSetting(text.Key, filled) && isTyped)
+        {
+            const string Message = "checks may read this setting, and a run stores no variable's value; write the value here";
+            reading.Problems.Error(text.At, text.Key, Message);
+        }
+    }
 
     private void Note(KeyedText text)
     {
-        switch (text.Kind)
+        text.Withhold(part =>
         {
-            case TextKind.Setting:
-                Known.AddSetting(text.Key, text.Value);
-                break;
-            case TextKind.Variable:
-                Known.AddVariable(text.Key, text.Value);
-                break;
-            case TextKind.Command:
-                Known.AddText(text.Key, text.Value);
-                break;
+            OriginalFiles.Note(text.At.File);
+            _known.AddWords(part);
+            return part;
+        });
+        if (text is { Kind: TextKind.Setting or TextKind.Variable, IsPrivate: true })
+        {
+            _known.AddVariable(text.Key, text.Value);
+        }
+        else if (text.IsPrivate)
+        {
+            _known.AddText(text.Key, text.Value);
         }
 
         if (text is { Section: RootReader.ClusterKey, Kind: TextKind.Command })
@@ -82,7 +104,7 @@ internal sealed class ScenarioSecrets
             _undoCommands.Add(text);
         }
 
-        foreach (var name in VariableReferences.In(text.Value))
+        foreach (var name in VariableReferences.In(text.IsOfRunbook ? "" : text.Value))
         {
             NoteVariable(name, text);
         }
@@ -90,19 +112,23 @@ internal sealed class ScenarioSecrets
 
     private void NoteVariable(string name, KeyedText text)
     {
-        var isNeeded = text.IsSecret || StoredScenario.IsOwnVariable(name);
-        switch (UserEnvironment.Variable(name))
+        var isNeeded = IsPassword(text) || VariableReferences.IsOwn(name);
+        if (UserEnvironment.Variable(name) is not { } value)
         {
-            case null when isNeeded && text.Section != RootReader.ClusterKey:
-                _missing.Add(name);
-                break;
-            case [_, ..] value when isNeeded:
-                Known.Add(name, value, $"{text.Key}=");
-                Known.AddText(name, value);
-                break;
-            case { } value:
-                Known.AddVariable(name, value);
-                break;
+            _missing.AddRange(isNeeded && text.Section != RootReader.ClusterKey ? [name] : []);
+            return;
+        }
+
+        _known.Add(name, value);
+        _known.Add(text.Kind is TextKind.Setting or TextKind.Variable ? text.Key : name, value);
+        _known.AddText(name, value);
+        _known.AddWords(value);
+
+        // Our own messages repeat such a text, so even an ordinary word must go.
+        var isRepeated = text.Kind == TextKind.Search || (text.Kind == TextKind.Setting && Harmless.IsSetting(text.Key, value));
+        if (isNeeded && isRepeated && value.Length > 3)
+        {
+            _known.Add(new SecretList { Spellings = { [value] = name } });
         }
     }
 }

@@ -6,10 +6,14 @@ namespace KafkaChaos.Scenarios;
 /// <summary>Reads the <c>input:</c> of a service.</summary>
 internal sealed class ServiceFeedReader : SectionReader<ServiceFeed>
 {
-    private static readonly Regex UrlPattern = new(@"^http://[A-Za-z0-9._-]+(:[0-9]{1,5})?(/\S*)?\z");
+    private static readonly Regex UrlPattern = new(
+        @"^(http://[A-Za-z0-9._-]+(:[0-9]{1,5})?(/\S*)?|(http://\S*)?\$\{KAFKACHAOS_SECRET_\w+\}\S*)\z");
+
     private static readonly Regex HeaderPattern = new(@"^[A-Za-z0-9._-]+\z");
     private static readonly Regex LinePattern = new(@"^[ -~]+\z");
     private static readonly Regex MarkerPattern = new(@"^[ -~]{12,}\z");
+
+    public const string ValueFileKey = "value-file";
 
     private const int MaxRate = 2000;
 
@@ -18,25 +22,33 @@ internal sealed class ServiceFeedReader : SectionReader<ServiceFeed>
 
     private static readonly Field<string> Topic = new("topic", Words.TopicName, "The topic that the service reads.");
 
-    private static readonly Field<string> Url = new(
-        "url", Words.Matching("a URL such as http://billing:8080/orders", UrlPattern), "Where it takes HTTP requests.");
+    private static readonly Field<PrivateText> Url = new(
+        "url",
+        new PrivateReader(Words.Matching("a URL such as http://billing:8080/orders", UrlPattern)),
+        "Where it takes HTTP requests.");
 
     private static readonly Field<string> Method = new(
         "method",
         Words.Choice(("POST", "POST"), ("PUT", "PUT"), ("PATCH", "PATCH"), ("GET", "GET")),
         "The method of each request. Default: POST.");
 
-    private static readonly Field<string> Key =
-        new("key", Words.Text("a template in quotes"), "The key of each record. Default: {id}.");
+    private static readonly Field<PrivateText> Key =
+        new("key", Words.Private("a template in quotes"), "The key of each record. Default: {id}.");
 
-    private static readonly Field<string> Value = new(
-        "value", Words.Text("a template in quotes"),
+    private static readonly Field<PrivateText> Value = new(
+        "value", Words.Private("a template in quotes"),
             "The value or body, with {id} or {uuid} in it. Default: a small JSON object.");
 
-    private static readonly Field<IReadOnlyList<Named<string>>> Headers = new(
+    // ServiceSection puts the file's text in the place of this key.
+    private static readonly Field<string> ValueFile =
+        new(ValueFileKey, Words.Text("a file"), "A file with that value, by its path from this file.");
+
+    private static readonly Field<IReadOnlyList<Named<PrivateText>>> Headers = new(
         "headers",
-        new NamedReader<string>(
-            "values", Words.Matching("a header's name", HeaderPattern), Words.Matching("one line of ASCII", LinePattern)),
+        new NamedReader<PrivateText>(
+            "values",
+            Words.Matching("a header's name", HeaderPattern),
+            new PrivateReader(Words.Matching("one line of ASCII", LinePattern))),
         "The headers of each record or request. ${NAME} takes a value from KafkaChaos's environment.");
 
     private static readonly Field<string> Sample = new(
@@ -52,7 +64,8 @@ internal sealed class ServiceFeedReader : SectionReader<ServiceFeed>
     private static readonly Field<TimeSpan> ReadyAfter = new(
         "ready-after", Units.Duration, "How long the service gets no request after each of its starts.");
 
-    internal override IReadOnlyList<Field> Fields { get; } = [Topic, Url, Method, Key, Value, Sample, Headers, Rate, ReadyAfter];
+    internal override IReadOnlyList<Field> Fields { get; } =
+        [Topic, Url, Method, Key, Value, ValueFile, Sample, Headers, Rate, ReadyAfter];
 
     internal override IReadOnlyList<Field> ExactlyOneOf { get; } = [Topic, Url];
 
@@ -75,11 +88,16 @@ internal sealed class ServiceFeedReader : SectionReader<ServiceFeed>
 
     private static void Check(Section section, ServiceFeed feed)
     {
-        var (owner, maxRate) = section.Has(Url) ? (Topic, MaxRequestRate) : (Url, MaxRate);
+        var (owner, maxRate) = section.Has(Url) ? ((Field)Topic, MaxRequestRate) : (Url, MaxRate);
         Field[] foreign = section.Has(Url) ? [Key, Sample] : [Method, ReadyAfter];
         foreach (var field in foreign.Where(section.Has))
         {
             section.Error(field, $"only with {owner.Name}");
+        }
+
+        if (section.Get(ValueFile) is not null && section.Has(Value))
+        {
+            section.Error(ValueFile, $"not with {Value.Name}");
         }
 
         if (feed.Rate < ServiceFeed.MinRate || feed.Rate > maxRate)
@@ -87,7 +105,7 @@ internal sealed class ServiceFeedReader : SectionReader<ServiceFeed>
             section.Error(Rate, $"must be from {ServiceFeed.RateText(ServiceFeed.MinRate)} to {maxRate}/s");
         }
 
-        if (feed.Url is { } url && !Uri.TryCreate(url, UriKind.Absolute, out _))
+        if (feed.Url is { } url && section.Reading.FillsIn && !Uri.TryCreate(url.Reveal(), UriKind.Absolute, out _))
         {
             section.Error(Url, $"expected {Url.Reader.Expected}");
         }
@@ -101,7 +119,9 @@ internal sealed class ServiceFeedReader : SectionReader<ServiceFeed>
             section.Error(Headers, "the ids of a sample have 12 digits; use {id}, not {id32}");
         }
 
-        if (!feed.Templates.Any(InputIds.AreIn))
+        // A stored scenario has variables in place of its templates.
+        var isLeftOut = feed.Templates.Any(template => VariableReferences.In(template.Reveal()).Any(VariableReferences.IsOwn));
+        if (!isLeftOut && !feed.Templates.Any(InputIds.AreIn))
         {
             section.Error(Value, "no part of an input has {id} or {uuid}, so it could not be found again; put one in");
         }

@@ -43,25 +43,26 @@ internal sealed class ServiceReader : SectionReader<TeamService>
     private static readonly Field<string> Image =
         new("image", Words.Text("an image"), "Its image, if it is in no Compose file.");
 
-    private static readonly Field<IReadOnlyList<Placed<string>>> Command = new(
-        CommandKey, new ListReader<string>("words", Words.Text("a word")), "With image, what replaces the image's command.");
+    private static readonly Field<IReadOnlyList<Placed<PrivateText>>> Command = new(
+        CommandKey, new ListReader<PrivateText>("words", Words.Private("a word")), "With image, what replaces the image's command.");
 
-    private static readonly Field<IReadOnlyList<Placed<string>>> HostCommand = new(
+    private static readonly Field<IReadOnlyList<Placed<PrivateText>>> HostCommand = new(
         HostCommandKey,
-        new ListReader<string>("words", new ScalarReader<string>("a word", ParseArgument)),
+        new ListReader<PrivateText>("words", new PrivateReader(new ScalarReader<string>("a word", ParseArgument))),
         "The program and arguments that start one instance on your machine. A run asks first.");
 
-    private static readonly Field<string> SetUp = new(
-        SetUpKey, Words.Text("a shell command"),
+    private static readonly Field<PrivateText> SetUp = new(
+        SetUpKey, Words.Private("a shell command"),
             "A shell command that runs on your machine before the first input. It is repeated until it succeeds, "
             + "for 90s or pause-at-most, and one try may take 10 minutes.");
 
     private static readonly Field<string> Folder = new(
         FolderKey, Words.Text("a folder"), "The folder of the commands on your machine. Default: this file's.");
 
-    private static readonly Field<IReadOnlyList<Named<string>>> Variables = new(
+    private static readonly Field<IReadOnlyList<Named<PrivateText>>> Variables = new(
         "env",
-        new NamedReader<string>("values", Words.Matching("a name such as BROKERS", VariablePattern), Words.Text("a value")),
+        new NamedReader<PrivateText>(
+            "values", Words.Matching("a name such as BROKERS", VariablePattern), Words.Private("a value")),
         "Environment variables on top of its own. ${NAME} takes a value from KafkaChaos's environment.");
 
     private static readonly Field<IReadOnlyList<Placed<string>>> Brokers = new(
@@ -90,8 +91,8 @@ internal sealed class ServiceReader : SectionReader<TeamService>
         "Its output topics, those for dead letters included, or log:NAME for the log of a service. The topology "
         + "must have them, and the input topic. Default: its own log.");
 
-    private static readonly Field<string> OutputCommand = new(
-        "output-command", Words.Text("a shell command"),
+    private static readonly Field<PrivateText> OutputCommand = new(
+        "output-command", Words.Private("a shell command"),
             "A shell command that prints the id of every input that has arrived, such as a query of its database. "
             + "It may take 60s.");
 
@@ -125,7 +126,7 @@ internal sealed class ServiceReader : SectionReader<TeamService>
     /// <summary>Whether the text can be the name of a service.</summary>
     internal static bool IsName(string text) => NamePattern.IsMatch(text);
 
-    internal static Dictionary<string, string> Map(Placed<IReadOnlyList<Named<string>>>? entries) => (entries?.Value ?? [])
+    internal static Dictionary<string, PrivateText> Map(Placed<IReadOnlyList<Named<PrivateText>>>? entries) => (entries?.Value ?? [])
         .Where(entry => entry.Value is not null)
         .ToDictionary(entry => entry.Name.Value, entry => entry.Value!.Value);
 
@@ -197,12 +198,13 @@ internal sealed class ServiceReader : SectionReader<TeamService>
 
     private static void CheckPlaces(Section section, TeamService service)
     {
-        if (section.Get(HostCommand)?.Value is [] or [{ Value: "" }, ..])
+        var program = service.HostCommand is [var first, ..] ? first.Reveal() : null;
+        if (section.Get(HostCommand)?.Value is [] || program == "")
         {
             section.Error(HostCommand, "is empty; give the program and its arguments");
         }
 
-        if (service.HostCommand is [var program, ..] && Path.GetFileName(program) is "docker" or "docker-compose" or "podman")
+        if (Path.GetFileName(program) is "docker" or "docker-compose" or "podman")
         {
             section.Error(HostCommand, $"no step could end the container that {program} starts; give its Compose file or its image");
         }

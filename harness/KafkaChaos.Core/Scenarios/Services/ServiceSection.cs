@@ -25,6 +25,11 @@ internal static class ServiceSection
             anchored = WithFullPaths(anchored, ServiceReader.FolderKey, folder, reading);
         }
 
+        if (ValueOf(service, "input") is YamlMap input && ValueOf(input, ServiceFeedReader.ValueFileKey) is YamlScalar file)
+        {
+            anchored = Set(anchored, "input", _ => WithTemplate(input, file, reading));
+        }
+
         return ReferenceEquals(anchored, service) ? root : Set(Map(root), ServiceReader.Key, _ => anchored);
     }
 
@@ -32,6 +37,14 @@ internal static class ServiceSection
     public static bool UsesHost(YamlMap service) =>
         (ValueOf(service, ServiceReader.HostCommandKey) ?? ValueOf(service, ServiceReader.SetUpKey)) is not null
         || ValueOf(service, ServiceReader.OutputContainerKey) is YamlScalar { Value: TeamService.Localhost };
+
+    private static YamlMap WithTemplate(YamlMap input, YamlScalar name, Reading reading)
+    {
+        const string Key = ServiceFeedReader.ValueFileKey;
+        var path = Path.GetFullPath(Path.Combine(Path.GetDirectoryName(reading.File) ?? "", name.Value.Replace('\0', ' ')));
+        var file = ValueOf(input, "value") is null ? SourceFile.Open(path, name.At, $"service.input.{Key}", reading.Problems) : null;
+        return file is null ? input : Set(Without(input, Key), "value", _ => new YamlScalar(name.At, file.Text, Plain: false));
+    }
 
     private static YamlMap WithFullPaths(YamlMap service, string key, YamlNode paths, Reading reading)
     {

@@ -30,7 +30,7 @@ internal sealed class KnownSettings
     public static KnownSettings ZooKeeper { get; } =
         new(ZooKeeperKeys.Table, "ZooKeeper", NodeKind.ZooKeeper, "it would say nothing");
 
-    public static KnownSettings Producer { get; } = new(new("librdkafka"), "a producer", null, "it would not start");
+    public static KnownSettings Producer { get; } = new(SettingTable.Librdkafka, "a producer", null, "it would not start");
 
     public static KnownSettings Consumer { get; } = new(Producer._table, "a consumer", null, "it would not start");
 

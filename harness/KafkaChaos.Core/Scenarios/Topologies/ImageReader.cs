@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Text.RegularExpressions;
 using KafkaChaos.Model;
 
@@ -66,10 +65,10 @@ internal sealed class ImageReader() : EitherReader<ImageChoice>(Flavour, Name, D
             new ListReader<string>("folders", Words.Matching("a folder such as /app/kafka/libs", FolderPattern)),
             "The folders with the jars, if they are not found.");
 
-        private readonly Field<IReadOnlyList<Named<string>>> _environment = new(
+        private readonly Field<IReadOnlyList<Named<PrivateText>>> _environment = new(
             "env",
-            new NamedReader<string>(
-                "values", Words.Matching("a name such as JAVA_TOOL_OPTIONS", VariablePattern), Words.Text("a value")),
+            new NamedReader<PrivateText>(
+                "values", Words.Matching("a name such as JAVA_TOOL_OPTIONS", VariablePattern), Words.Private("a value")),
             "Environment variables for its containers. ${NAME} takes a value from KafkaChaos's environment.");
 
         internal override IReadOnlyList<Field> Fields => [_name, _java, _jars, _environment];
@@ -79,14 +78,12 @@ internal sealed class ImageReader() : EitherReader<ImageChoice>(Flavour, Name, D
             var name = section.Get(_name);
             var java = section.Get(_java);
             var jars = section.Get(_jars)?.Value ?? [];
-            var variables = section.Get(_environment)?.Value ?? [];
+            var variables = ServiceReader.Map(section.Get(_environment));
             return name is null ? null : new TeamImage(name.Value)
             {
                 Java = java?.Value,
                 Jars = [.. jars.Select(folder => folder.Value.TrimEnd('/'))],
-                Environment = variables
-                    .Where(variable => variable.Value is not null)
-                    .ToImmutableDictionary(variable => variable.Name.Value, variable => variable.Value!.Value),
+                Environment = variables,
             };
         }
     }

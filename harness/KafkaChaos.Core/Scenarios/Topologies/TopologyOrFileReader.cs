@@ -44,7 +44,7 @@ internal sealed class TopologyOrFileReader : Reader<Topology>
             ? BuiltInScenarios.OpenTopology(path)
             : TopologyReference.Open((YamlScalar)node, reading.File, key, reading.Problems);
         var root = reading.TopologyFile is { } file ? YamlDocument.Parse(file.Text, isKept ? path : file.Path, reading.Problems) : null;
-        var topology = root is null ? null : Inline.Read(reading.Secrets.Read(root, !reading.IsStored), key, reading);
+        var topology = root is null ? null : Inline.Read(reading.Secrets.Read(root), key, reading);
         if (topology is not null && reading.HasBothModes && !isKept && topology.Value.IsKRaft != (reading.Mode == MetadataMode.KRaft))
         {
             reading.Problems.Error(node.At, key, $"the topology in this file is not for {ModeFiles.Word(reading.Mode)}", name);

@@ -12,6 +12,9 @@ internal sealed class LostJournal(SourceFile file, Action<string> say)
 
     private readonly Healing _healing = new(file, say);
 
+    /// <summary>Whether a person reads the question, and no log keeps it.</summary>
+    public bool ShowsCommands { get; init; }
+
     private ClusterPlace Place => _healing.Place;
 
     /// <param name="agree">Asks the user, who alone knows whether the run is gone and nobody stopped a node on purpose.</param>
@@ -50,12 +53,14 @@ internal sealed class LostJournal(SourceFile file, Action<string> say)
         return result.IsHealed ? await RemoveTopicsAsync(header, topics, token) : result;
     }
 
-    private static string Warning(string bootstrap, ClaimOwner? owner, JournalState journal, LeftTopics? topics)
+    private string Shown(string command) => ShowsCommands || Place.Commands is null ? command : Harmless.Command(command);
+
+    private string Warning(string bootstrap, ClaimOwner? owner, JournalState journal, LeftTopics? topics)
     {
         string[] lines =
         [
             $"This heals the cluster at {bootstrap}{(owner is null ? "" : $" ({owner})")}:",
-            .. journal.Broken.Values.Select(node => $"  {node.Node} isn't ready: {node.Last.Command}"),
+            .. journal.Broken.Values.Select(node => $"  {node.Node} isn't ready: {Shown(node.Last.Command)}"),
             .. topics?.Removable.Select(topic => $"  remove topic {topic}") ?? ["  remove the topics that runs of KafkaChaos made"],
             "Go on only if no run of KafkaChaos uses the cluster, and nobody stopped these nodes on purpose.",
         ];

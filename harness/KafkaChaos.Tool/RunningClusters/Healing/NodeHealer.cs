@@ -56,7 +56,7 @@ internal sealed class NodeHealer(
             var seen = isRunning
                 ? "It runs, but doesn't answer as a member of the cluster."
                 : "It doesn't stay up when it is started.";
-            return new(node.Name, command, _failure ?? $"{seen} Read its log.");
+            return new(node.Name, control.Shown(command), _failure ?? $"{seen} Read its log.");
         }
 
         say(health == NodeHealth.Healthy ? $"{node} is healthy" : $"{node} is ready, and its replicas still catch up");

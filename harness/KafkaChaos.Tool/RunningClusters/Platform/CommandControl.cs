@@ -47,6 +47,8 @@ internal sealed class CommandControl(IReadOnlyDictionary<Fault, CommandTemplate>
 
     public string CommandOf(Fault fault, ControlledNode node) => Fill(fault, node).Text;
 
+    public string Shown(string command) => UnhealedRun.Shortened(command);
+
     public void Dispose()
     {
     }

@@ -22,7 +22,7 @@ internal sealed class OutsideObserver : IFurtherObserver
         // The scenario that is run no longer has the section with the login.
         foreach (var (name, value) in cluster.Access.Security)
         {
-            plan.Read.Secrets.AddSetting(name, value);
+            plan.Read.Secrets.AddVariable(name, value);
         }
 
         return plan with

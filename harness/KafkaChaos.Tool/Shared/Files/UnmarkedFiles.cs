@@ -57,7 +57,7 @@ internal static class UnmarkedFiles
     public static FileAuthor OfServiceScenario(string old, string today)
     {
         var hidden = ValuesOf(YamlEdit.Map(Parse(today)), "")
-            .Where(value => VariableReferences.In(value).Any(StoredScenario.IsOwnVariable))
+            .Where(value => VariableReferences.In(value).Any(VariableReferences.IsOwn))
             .Select(value => Regex.Escape(value[..(value.IndexOf('=', StringComparison.Ordinal) + 1)]))
             .ToList();
         return ProbablyOursIf(hidden.Count > 0 && DifferOnlyIn(new($"^({string.Join('|', hidden)})"), old, today));

@@ -25,7 +25,8 @@ internal sealed record BatchItem(string Name, ReadResult Read)
     public string? Fingerprint { get; init; }
 
     /// <summary>Its files without their secrets, because a short password could be guessed from a hash.</summary>
-    public IEnumerable<string> HiddenTexts => new[] { Name, Read.Text, Read.TopologyFile?.Text ?? "" }.Select(Read.Secrets.Hide);
+    public IEnumerable<string> HiddenTexts =>
+        new[] { Read.Text, Read.TopologyFile?.Text ?? "" }.Select(new StoredScenario(Read.Secrets).Of).Prepend(Name);
 
     /// <summary>How long its steps will probably wait in all.</summary>
     public TimeSpan ExpectedWaits => Skipped is null

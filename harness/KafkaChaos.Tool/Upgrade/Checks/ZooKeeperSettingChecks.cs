@@ -95,7 +95,7 @@ internal sealed class ZooKeeperSettingChecks(EnsembleUpgrade upgrade)
             "maxSessionTimeout" when upgrade.Brings("3.5.0") && Number(name) is { } most and >= 0
                 && most < LeastSession() =>
                 $"Set minSessionTimeout={most}.",
-            _ when WithoutElectionPort.IsMatch($"{setting}") && upgrade.Reaches("3.5.0") =>
+            _ when WithoutElectionPort.IsMatch(setting.Line) && upgrade.Reaches("3.5.0") =>
                 "Give each server a second port for elections, as in HOST:2888:3888.",
             _ when value == AuditLogger && upgrade.Reaches("3.8.0") && _stated.On("audit.enable").Count > 0 =>
                 "Remove it. Each release has its own logger as the default.",

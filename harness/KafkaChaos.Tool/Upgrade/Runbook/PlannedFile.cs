@@ -17,7 +17,7 @@ internal sealed class PlannedFile(IEnumerable<StatedSetting> lines)
     public string? ValueOf(string key) => Find(key) switch
     {
         null => null,
-        { Value: { } value } => Instructions.Literal(value),
+        { Shown: { } value } => Instructions.Literal(value),
         _ => Instruction.Edit.ValueOf(key),
     };
 

@@ -72,10 +72,15 @@ internal sealed record NodeConfiguration(IReadOnlyDictionary<string, string> Fil
         {
             var file = Path.Combine(folder, Path.GetRelativePath(Folder, path));
             Directory.CreateDirectory(Path.GetDirectoryName(file)!);
-            File.WriteAllText(file, secrets.Hide(text));
+            var isOfLogs = Path.GetFileName(path).StartsWith("log", StringComparison.Ordinal);
+            var hasSettings = Path.GetExtension(path) is ".properties" or ".cfg" && !isOfLogs;
+            File.WriteAllText(file, hasSettings ? string.Join('\n', text.Split('\n').Select(Hide)) : secrets.Hide(text));
         }
 
         return new DirectoryInfo(folder);
+
+        string Hide(string line) =>
+            line.Split('=', 2) is [var name, var value] ? $"{name}={secrets.Hide(name, Harmless.Value(name, value))}" : line;
     }
 
     /// <summary>The node's own settings over those that all of its kind share.</summary>

@@ -49,7 +49,7 @@ internal sealed class HostProcesses(IReadOnlyList<string> guard, IReadOnlyList<H
             throw new EnvironmentException(
                 "The scenario has a command for this machine, and nobody has agreed to it.",
                 command.Folder,
-                UserCommand.Text(command.Words),
+                Harmless.Command(UserCommand.Text(command.Words)),
                 "a typed yes, or --yes",
                 $"run the scenario with {ToolName.Here} run, which shows its commands and asks");
         }

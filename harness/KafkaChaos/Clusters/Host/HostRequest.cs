@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using KafkaChaos.Model;
 
@@ -32,17 +31,25 @@ internal sealed record HostCommand(IReadOnlyList<string> Words, string Folder, I
 {
     /// <summary>A migration or a query needs the addresses that the service has, unless those are a container's.</summary>
     public static HostCommand OfShell(string line, TeamService service) =>
-        new(["sh", "-c", line], service.Folder, service.IsOnHost ? service.Environment : ImmutableDictionary<string, string>.Empty);
+        new(["sh", "-c", line], service.Folder, service.IsOnHost ? VariablesOf(service) : []);
 
-    /// <summary>All that a service would run there.</summary>
-    public static IEnumerable<HostCommand> AllOf(TeamService service)
+    /// <summary>All that a service would run there, its own command first.</summary>
+    /// <param name="service">Has the commands.</param>
+    /// <param name="textOf">Gives each word or line; null for what really runs.</param>
+    public static IEnumerable<HostCommand> AllOf(TeamService service, Func<PrivateText, string>? textOf = null)
     {
-        string?[] lines = [service.SetUp, service.IsOutputOnHost ? service.OutputCommand : null];
-        var ofShell = lines.OfType<string>().Select(line => OfShell(line, service));
-        return service.IsOnHost ? ofShell.Prepend(new(service.HostCommand, service.Folder, service.Environment)) : ofShell;
+        textOf ??= text => text.Reveal();
+        PrivateText?[] lines = [service.SetUp, service.IsOutputOnHost ? service.OutputCommand : null];
+        var ofShell = lines.OfType<PrivateText>().Select(line => OfShell(textOf(line), service));
+        var own = new HostCommand([.. service.HostCommand.Select(textOf)], service.Folder, VariablesOf(service));
+        return service.IsOnHost ? ofShell.Prepend(own) : ofShell;
     }
 
     public bool RunsTheSameAs(HostCommand other) => Folder == other.Folder && Words.SequenceEqual(other.Words);
+
+    // GuardedCommand fills their variables in.
+    private static Dictionary<string, string> VariablesOf(TeamService service) =>
+        service.Environment.ToDictionary(variable => variable.Key, variable => variable.Value.AsWritten());
 }
 
 internal sealed record HostLine(string Text, bool IsError);

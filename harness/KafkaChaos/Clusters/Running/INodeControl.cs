@@ -61,6 +61,9 @@ internal interface INodeControl : IDisposable
 
     /// <summary>The command by which a person does the same.</summary>
     string CommandOf(Fault fault, ControlledNode node);
+
+    /// <summary>Such a command for a message or a report.</summary>
+    string Shown(string command) => command;
 }
 
 /// <summary>What tells the cluster that a run's clients use from all others.</summary>

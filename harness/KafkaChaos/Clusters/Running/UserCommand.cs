@@ -109,7 +109,7 @@ internal static class UserCommand
         }
 
         EnvironmentException Failed(string seen) =>
-            new($"The command that should {purpose} failed.", command.Text, seen, "exit code 0", "run it yourself to see why");
+            new($"The command that should {purpose} failed.", $"{command}", seen, "exit code 0", "run it yourself to see why");
     }
 
     /// <summary>As a person pastes it into a shell.</summary>

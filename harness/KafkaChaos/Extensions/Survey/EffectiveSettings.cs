@@ -44,7 +44,7 @@ internal sealed class EffectiveSettings(ICluster cluster)
         return
         [
             .. from entry in results[^1].Entries.Values
-               where entry is { IsSensitive: false, Value: not null } && !SecretPatterns.In(entry.Value).Any()
+               where entry is { IsSensitive: false, Value: not null } && Harmless.IsSetting(entry.Name, entry.Value)
                select entry,
         ];
     }

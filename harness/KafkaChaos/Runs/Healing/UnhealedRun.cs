@@ -13,6 +13,9 @@ internal sealed record UnhealedRun(string Folder, JournalState Journal)
     /// <summary>The command that heals it.</summary>
     public string Command => $"{ToolName.Here} heal {ShellText.Quoted(Folder)}";
 
+    /// <summary>A command of the journal for a message. It may be the user's own, and so have a secret.</summary>
+    public static string Shortened(string command) => $"{Harmless.Command(command)} (see heal.txt in the run folder)";
+
     /// <returns>Null if the run left nothing, or a program still has its journal.</returns>
     /// <exception cref="EnvironmentException">The journal is damaged.</exception>
     public static UnhealedRun? In(string folder) =>
@@ -63,8 +66,8 @@ internal sealed record UnhealedRun(string Folder, JournalState Journal)
     {
         List<UnhealedNode> nodes =
         [
-            .. Journal.Broken.Values.Select(node =>
-                new UnhealedNode(node.Node.Name, node.Last.Command, "KafkaChaos ended before it had seen the node healed.")),
+            .. Journal.Broken.Values.Select(node => new UnhealedNode(
+                node.Node.Name, Shortened(node.Last.Command), "KafkaChaos ended before it had seen the node healed.")),
         ];
         var finding = nodes.Count > 0
             ? LeftoversWords.OfUnhealed(nodes, Command, isCertain: false)

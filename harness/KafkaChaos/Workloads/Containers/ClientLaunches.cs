@@ -76,7 +76,7 @@ internal static class ClientLaunches
     };
 
     // Other braces stay, because a command may hold a script or JSON.
-    private static string Fill(string text, ClientTask task) => Values(task).Aggregate(text, (filled, place) =>
+    private static string Fill(PrivateText text, ClientTask task) => Values(task).Aggregate(text.Reveal(), (filled, place) =>
         filled.Replace($"{{{place.Key}}}", Convert.ToString(place.Value, CultureInfo.InvariantCulture), StringComparison.Ordinal));
 
     private static string Json(ClientTask task) => JsonSerializer.Serialize(new Dictionary<string, object?>(Values(task))

@@ -20,6 +20,7 @@ internal sealed class ClientLog : IDisposable
 
     private readonly StreamWriter _file;
     private readonly KnownSecrets _secrets;
+    private readonly LogFilter _filter;
     private readonly Queue<string> _last = [];
     private long _length;
 
@@ -28,7 +29,7 @@ internal sealed class ClientLog : IDisposable
     /// <param name="secrets">They are hidden in all lines.</param>
     public ClientLog(string folder, string client, KnownSecrets secrets)
     {
-        _secrets = secrets;
+        (_secrets, _filter) = (secrets, new(secrets));
         var path = Path.Combine(folder, "clients", $"{client}.log");
         Directory.CreateDirectory(Path.GetDirectoryName(path)!);
         _file = new StreamWriter(path, append: true);
@@ -53,7 +54,7 @@ internal sealed class ClientLog : IDisposable
     public void Add(string line, bool isMessage)
     {
         _length += line.Length + StampLength;
-        line = _secrets.Hide(line);
+        line = _filter.Hide(line);
         _file.WriteLine($"{DateTime.UtcNow.ToString("O", CultureInfo.InvariantCulture)} {line}");
         var text = line.Trim();
         if (!isMessage || text.Length == 0 || Noise.Any(start => text.StartsWith(start, StringComparison.Ordinal)))
@@ -61,6 +62,7 @@ internal sealed class ClientLog : IDisposable
             return;
         }
 
+        text = _secrets.HideInQuote(text);
         lock (_last)
         {
             _last.Enqueue(SafeText.Line(text.Length > MaxLineLength ? $"{text[..MaxLineLength]}..." : text));

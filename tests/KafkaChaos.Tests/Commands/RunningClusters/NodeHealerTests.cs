@@ -151,7 +151,7 @@ public sealed class NodeHealerTests : HealingFixture
 
         var summary = RunSummary.Of(UnhealedRun.In(died)!.AddTo(new Judgement(Verdict.Inconclusive, Run, "test", "?", [])));
 
-        Assert.That(summary.Sentence, Is.EqualTo("kafka-1 may still be down. Heal it with this command: do start kafka-1"));
+        Assert.That(summary.Sentence, Is.EqualTo("kafka-1 may still be down. Heal it with this command: do *** (see heal.txt in the run folder)"));
         Assert.That(summary.Remedy, Does.EndWith($"kafkachaos heal {died}"));
         Assert.That(
             () => UnhealedRun.RequireNone(runs, "127.0.0.1:1"),

@@ -126,20 +126,6 @@ internal sealed class ServiceScenarioTests
     public void Scenario_WithAnError_IsRefused(string keys, string steps, string message) =>
         Assert.That(Read(keys, steps).Problems.Select(problem => problem.ToString()), Has.One.Contains(message));
 
-    [Test]
-    public void StoredScenario_WithSecrets_LacksThemAndOpens()
-    {
-        var keys = "input: { url: 'http://app/?token=sesame', headers: { Authorization: Bearer sesame } }, output: out, "
-            + "env: { DB_PASSWORD: sesame, JSON: '{\"password\": \"sesame\"}', DB: 'postgres://app:sesame@db/x' }";
-
-        var stored = new StoredScenario(new()).Of(Read(keys, "").Text);
-
-        Assert.That(stored, Does.Not.Contain("sesame"));
-        Assert.That(
-            ScenarioReader.ReadText(stored, "scenario.yaml").Required.Service!.Environment["DB"],
-            Is.EqualTo("postgres://app:${KAFKACHAOS_SECRET_URL}@db/x"));
-    }
-
     [TestCase("{\"id\":{id}}", 1)]
     [TestCase("order-{uuid}", 1)]
     [TestCase("7351{id}9 and {id}", 1)]

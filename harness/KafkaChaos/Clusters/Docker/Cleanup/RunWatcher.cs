@@ -83,7 +83,7 @@ internal sealed class RunWatcher : IAsyncDisposable
         try
         {
             var secrets = new KnownSecrets();
-            secrets.Add(told.Length == 0 ? new([], []) : JsonSerializer.Deserialize<SecretList>(told)!);
+            secrets.Add(told.Length == 0 ? new() : JsonSerializer.Deserialize<SecretList>(told)!);
             await keepLogsAsync(FindOutputsAsync, secrets, limit.Token);
             return null;
         }

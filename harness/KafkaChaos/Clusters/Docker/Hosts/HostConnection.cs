@@ -1,3 +1,5 @@
+using KafkaChaos.Model;
+
 namespace KafkaChaos.Clusters;
 
 /// <summary>Connects to the engine of a host by the address that a topology gives.</summary>
@@ -30,7 +32,7 @@ internal static class HostConnection
     /// <exception cref="WaitException">It does not.</exception>
     public static async Task ReopenAsync(DockerEngine engine, string address, TimeSpan patience, CancellationToken token)
     {
-        await Wait.UntilAsync($"the Docker engine of {address} to answer again", patience, async cancelled =>
+        await Wait.UntilAsync($"the Docker engine of {Harmless.WithoutLogins(address)} to answer again", patience, async cancelled =>
         {
             try
             {

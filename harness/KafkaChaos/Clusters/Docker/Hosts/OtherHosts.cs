@@ -1,3 +1,5 @@
+using KafkaChaos.Model;
+
 namespace KafkaChaos.Clusters;
 
 /// <summary>Cleans up after a run on its other hosts. One that does not answer keeps the run's mark here, by which a later clean-up tries again.</summary>
@@ -16,11 +18,11 @@ internal static class OtherHosts
         try
         {
             using var engine = await HostConnection.OpenAsync(address, token);
-            return (await new Cleaner(engine).RemoveAsync(run, ownerDied, token)).Select(thing => $"{thing} on {address}");
+            return (await new Cleaner(engine).RemoveAsync(run, ownerDied, token)).Select(thing => $"{thing} on {Harmless.WithoutLogins(address)}");
         }
         catch (Exception silent) when (silent is EnvironmentException || EngineFailure.Is(silent))
         {
-            return [$"all that {address} has of the run, for it does not answer"];
+            return [$"all that {Harmless.WithoutLogins(address)} has of the run, for it does not answer"];
         }
     }
 }

@@ -166,7 +166,7 @@ internal sealed class ArchiveSource(string? folder, Action<string> say)
 
     private async Task<Stream> DownloadAsync(ReleaseArchive archive, string address, HttpContent content, string published, CancellationToken token)
     {
-        say($"{archive.Release}: downloading {address}");
+        say($"{archive.Release}: downloading {Harmless.WithoutLogins(address)}");
         var file = OwnImage.Unnamed();
         try
         {
@@ -245,7 +245,7 @@ internal sealed class ArchiveSource(string? folder, Action<string> say)
     private string AddressOf(ReleaseArchive archive) =>
         Uri.TryCreate(Mirror, UriKind.Absolute, out var address) && address.Scheme is "http" or "https"
             ? $"{Mirror.TrimEnd('/')}/{archive.Path}"
-            : throw new EnvironmentException("The mirror of Apache's releases cannot be understood.", $"the environment variable {Variable}", $"\"{Mirror}\"", "an address such as https://apache.example.com/dist", $"correct {Variable}, or unset it to download from {Apache}");
+            : throw new EnvironmentException("The mirror of Apache's releases cannot be understood.", $"the environment variable {Variable}", "no such address", "an address such as https://apache.example.com/dist", $"correct {Variable}, or unset it to download from {Apache}");
 
     private sealed record Failure(string Address, string Seen, bool MayPass, bool IsCutOff);
 }

@@ -74,10 +74,8 @@ internal sealed class TeamImageSource(DockerEngine engine, ImageMirror mirror, A
         }
 
         var classPath = string.Join(':', JarFolders(release, image, jar).Select(folder => $"{folder}/*"));
-        var environment = new Dictionary<string, string>(image.Environment)
-        {
-            ["PATH"] = $"{FolderOf(java)}:{contents.SearchPath}",
-        };
+        var environment = image.Environment.ToDictionary(variable => variable.Key, variable => variable.Value.Reveal());
+        environment["PATH"] = $"{FolderOf(java)}:{contents.SearchPath}";
         return NodeImage.Official(release.Kind, release.QualifiedVersion) with
         {
             Reference = image.Name,
@@ -134,7 +132,7 @@ internal sealed class TeamImageSource(DockerEngine engine, ImageMirror mirror, A
             Name = $"{run.Name}-image",
             Labels = run.Labels(held),
             User = "0:0",
-            Env = [.. image.Environment.Select(variable => $"{variable.Key}={variable.Value}")],
+            Env = [.. image.Environment.Select(variable => $"{variable.Key}={variable.Value.Reveal()}")],
             Entrypoint = ["sh", "-c", ImageContents.Script(release.Kind, image)],
             HostConfig = new HostConfig { NetworkMode = "none", LogConfig = new LogConfig { Type = "json-file" } },
         };

@@ -20,5 +20,5 @@ internal sealed record PushTargets(bool IsOtlp, Uri? Pushgateway, Uri? RemoteWri
     private static Uri? Address(string name, Func<string, string?> variable) =>
         variable(name) is not { Length: > 0 } given ? null
         : Uri.TryCreate(given, UriKind.Absolute, out var address) && address.Scheme is "http" or "https" ? address
-        : throw new EnvironmentException("Metrics can't be sent.", name, given, "an address such as http://monitoring.example.com:9091", "correct the variable, or unset it");
+        : throw new EnvironmentException("Metrics can't be sent.", name, "no such address", "an address such as http://monitoring.example.com:9091", "correct the variable, or unset it");
 }

@@ -26,7 +26,7 @@ internal sealed class ServiceProject : ComposeProject
         }
 
         SetVariables();
-        InputOwner = service.Input.Url is { } url ? Hosting(new Uri(url)) : Main;
+        InputOwner = service.Input.Address is { } url ? Hosting(url) : Main;
         var places = service.With.Concat(service.OutputLogs).Append(service.OutputPlace).Except([TeamService.Localhost]);
         List<ComposeEntry> named = [Main, InputOwner, .. places.Select(Named)];
         var unwanted = service.Without.Select(Named).ToList();
@@ -65,7 +65,7 @@ internal sealed class ServiceProject : ComposeProject
     public ComposeEntry InputOwner { get; }
 
     /// <summary>The port at which a service on the host takes the requests; null if it gets none itself.</summary>
-    public int? HostPort => Service is { IsOnHost: true, Input.Url: { } url } && InputOwner == Main ? new Uri(url).Port : null;
+    public int? HostPort => Service is { IsOnHost: true, Input.Address: { } url } && InputOwner == Main ? url.Port : null;
 
     public override string Source => Files.Count > 0 ? base.Source : Service.Image ?? Service.Name;
 
@@ -118,7 +118,7 @@ internal sealed class ServiceProject : ComposeProject
         if (service.IsOutside)
         {
             var words = service.IsOnHost ? service.HostCommand : service.Command;
-            var command = new JsonArray([.. words.Select(word => JsonValue.Create(ComposeEntry.Escape(word)))]);
+            var command = new JsonArray([.. words.Select(word => JsonValue.Create(ComposeEntry.Escape(word.Reveal())))]);
             var services = model.Json["services"] ??= new JsonObject();
             services[service.Name] = new JsonObject { ["image"] = service.Image, ["command"] = command };
         }
@@ -163,7 +163,7 @@ internal sealed class ServiceProject : ComposeProject
     // The requests would reach the other service, or this one could not listen.
     private void RequireFreeInputPort()
     {
-        var port = Service.Input.Url is { } url && InputOwner == Main ? new Uri(url).Port : 0;
+        var port = Service.Input.Address is { } url && InputOwner == Main ? url.Port : 0;
         if (PortsForImage.FirstOrDefault(published => published.Number == port) is { Service.Name: var other })
         {
             throw new EnvironmentException(
@@ -179,7 +179,8 @@ internal sealed class ServiceProject : ComposeProject
     {
         foreach (var (name, value) in Service.Environment)
         {
-            (Main.Definition["environment"] ??= new JsonObject())[name] = ComposeEntry.Escape(VariableReferences.Expand(value));
+            var filled = VariableReferences.Expand(value.Reveal());
+            (Main.Definition["environment"] ??= new JsonObject())[name] = ComposeEntry.Escape(filled);
         }
 
         // Without a terminal, Python keeps lines back. A kill would lose them, and their inputs would count as lost.
@@ -201,7 +202,7 @@ internal sealed class ServiceProject : ComposeProject
     private ComposeEntry Hosting(Uri url)
     {
         var remedy = Service.IsOutside
-            ? $"use http://localhost:{url.Port}{url.AbsolutePath} as the input"
+            ? $"use http://localhost:{url.Port} in the input's URL"
             : "use a service's name as the host of the input's URL, because requests stay within the run";
         var owner = url.IsLoopback
             ? Main

@@ -156,7 +156,7 @@ internal sealed class ServiceLaunch(DockerEngine engine, ComposeProject project,
             Name = Isolated.ContainerOf(instance),
             Labels = Isolated.LabelsOf(instance),
             Env = [.. alone.Main.Variables.Select(variable => $"{variable.Name}={variable.Value}")],
-            Cmd = [.. alone.Service.Command],
+            Cmd = [.. alone.Service.Command.Select(word => word.Reveal())],
             HostConfig = new HostConfig
             {
                 NetworkMode = Network.ModeOf(instance),
@@ -181,7 +181,7 @@ internal sealed class ServiceLaunch(DockerEngine engine, ComposeProject project,
     private EnvironmentException Failure(string purpose, string seen) => new(
         $"Docker could not {purpose} {Subject}.",
         project.Source,
-        project.Secrets.Hide(seen),
+        project.Secrets.HideInQuote(seen),
         "a service that also runs without KafkaChaos",
         "correct what Docker reports; the logs of containers that started are in logs/services of the run folder");
 }

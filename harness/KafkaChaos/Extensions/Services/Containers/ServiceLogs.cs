@@ -4,6 +4,7 @@ using System.Text.RegularExpressions;
 using Docker.DotNet;
 using Docker.DotNet.Models;
 using KafkaChaos.Clusters;
+using KafkaChaos.Model;
 
 namespace KafkaChaos.Extensions.Services;
 
@@ -64,9 +65,10 @@ internal sealed class ServiceLogs(DockerEngine engine, ServiceLaunch launch)
 
             using var log = await OpenAsync(container, new() { Timestamps = true }, cancellationToken);
             await using var file = File.CreateText(Path.Combine(folder, $"{container}.log"));
+            var filter = new LogFilter(launch.Project.Secrets);
             await foreach (var (text, _) in log.LinesAsync(cancellationToken))
             {
-                await file.WriteLineAsync(launch.Project.Secrets.Hide(text));
+                await file.WriteLineAsync(filter.Hide(text));
             }
         }
     }

@@ -54,7 +54,7 @@ internal abstract class InputFeeder(ServiceFeed feed, ServiceLedger ledger, Reco
     protected abstract Task<ServiceInput> SendAsync(ServiceInput unanswered, CancellationToken cancellationToken);
 
     protected IEnumerable<(string Name, string Value)> HeadersOf(int number) =>
-        feed.Headers.Select(header => (header.Key, ledger.Ids.Fill(VariableReferences.Expand(header.Value), number)));
+        feed.Headers.Select(header => (header.Key, ledger.Ids.Fill(VariableReferences.Expand(header.Value.Reveal()), number)));
 
     private async Task RecordAsync(int number, CancellationToken abort)
     {

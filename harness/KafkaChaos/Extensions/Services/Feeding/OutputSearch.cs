@@ -180,7 +180,7 @@ internal sealed class OutputSearch(
             var tally = new RecordTally();
             var error = await containers.RunAsync(
                 service.OutputPlace,
-                service.OutputCommand!,
+                service.OutputCommand!.Reveal(),
                 line => take(Find(TeamService.CommandOutput, [Encoding.UTF8.GetBytes(line)], tally)),
                 limit.Token);
             if (error is null)

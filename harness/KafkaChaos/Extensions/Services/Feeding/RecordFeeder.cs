@@ -44,7 +44,7 @@ internal sealed class RecordFeeder(
 
         return record;
 
-        byte[] Fill(string template) => Encoding.UTF8.GetBytes(Ledger.Ids.Fill(template, number));
+        byte[] Fill(PrivateText template) => Encoding.UTF8.GetBytes(Ledger.Ids.Fill(template, number));
     }
 
     // With more requests in flight, librdkafka can write a record twice when a leader changes.

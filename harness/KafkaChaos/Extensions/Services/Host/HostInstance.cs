@@ -81,7 +81,7 @@ internal sealed class HostInstance(ServiceProject project, LocalhostCluster loca
             variables[name] = value;
         }
 
-        _run = await HostRun.StartAsync(new(_service.HostCommand, _service.Folder, variables), Log.Add);
+        _run = await HostRun.StartAsync(HostCommand.AllOf(_service).First() with { Variables = variables }, Log.Add);
         _started = recorder.Now;
         recorder.Record(new ServiceProcess(_service.Name, ServiceChange.Started) { At = _started });
         return _run;

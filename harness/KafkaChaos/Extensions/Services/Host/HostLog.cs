@@ -56,7 +56,8 @@ internal sealed class HostLog(KnownSecrets secrets, bool isOutput = false)
     public Task KeepAsync(string folder, string name)
     {
         Directory.CreateDirectory(folder);
-        var lines = _kept.Select(line => $"{line.At:O} {secrets.Hide(line.Text)}");
+        var filter = new LogFilter(secrets);
+        var lines = _kept.Select(line => $"{line.At:O} {filter.Hide(line.Text)}");
         return File.WriteAllLinesAsync(Path.Combine(folder, $"{name}.log"), lines);
     }
 

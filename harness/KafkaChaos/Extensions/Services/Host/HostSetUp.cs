@@ -23,7 +23,7 @@ internal sealed class HostSetUp(ServiceProject project)
     /// <exception cref="EnvironmentException">It never succeeded.</exception>
     public async Task RunAsync(Func<CancellationToken, Task<bool>> isAliveAsync, CancellationToken cancellationToken)
     {
-        var command = HostCommand.OfShell(_service.SetUp!, _service);
+        var command = HostCommand.OfShell(_service.SetUp!.Reveal(), _service);
         var trying = Stopwatch.StartNew();
         await Wait.UntilAsync("the set-up command to succeed", Timeout, TryAsync, cancellationToken);
 
@@ -40,7 +40,7 @@ internal sealed class HostSetUp(ServiceProject project)
             {
                 throw new EnvironmentException(
                     "The set-up command failed, so nothing was judged.",
-                    project.Secrets.Hide(_service.SetUp!),
+                    Harmless.Command(_service.SetUp!.AsWritten()),
                     seen,
                     "exit code 0",
                     "read logs/services in the run folder; the command finds the services at the ports that their file publishes");

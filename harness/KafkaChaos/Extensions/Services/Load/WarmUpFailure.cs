@@ -126,11 +126,11 @@ internal sealed class WarmUpFailure(
     private async Task<string> DescribeInputsAsync(CancellationToken cancellationToken)
     {
         var (feed, (accepted, arrived)) = (service.Input, ledger.Count());
-        var example = feed.Sample is null ? containers.Secrets.Excerpt(ledger.Ids.Fill(feed.Value, 0)) : "the sample";
+        var target = feed.Topic ?? Harmless.Url(feed.Url!.AsWritten(), _ => "");
         var line = await containers.LastLineAsync(service.Name, cancellationToken);
         string?[] seen =
         [
-            $"KafkaChaos sent {ledger.Sent} inputs such as {example} to {feed.Topic ?? feed.Url!.Split('?')[0]}.",
+            $"KafkaChaos sent {ledger.Sent} inputs with ids such as {ledger.Ids.Of(0)} to {target}.",
             $"{accepted} were accepted, and {arrived} arrived.",
             accepted < ledger.Sent / 2 && ledger.LastRefusal is { } refusal ? $"The last answer was: {refusal}." : null,
             search.Describe(),
