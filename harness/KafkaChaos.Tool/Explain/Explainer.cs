@@ -213,7 +213,7 @@ internal sealed class Explainer
 
     // People go on from this scenario, and edit it where it is.
     private TeamFile FixedFileWith(string text) =>
-        TeamFile.Renewable(FixedFile, text, "explain", UnmarkedFiles.OfStoredScenario) with { Remedy = "Move it away, and try again." };
+        TeamFile.Renewable(FixedFile, text, "explain") with { Remedy = "Move it away, and try again." };
 
     private Dictionary<Symptom, SymptomChange> Changes(List<RunDamage> runs) =>
         Symptoms.ToDictionary(symptom => symptom, symptom => runs.Max(run => run.Compare(symptom, _damaged)));

@@ -14,8 +14,7 @@ internal static class SnapshotFile
 
     /// <param name="path">Where it goes.</param>
     /// <param name="text">What an import of today's files gives.</param>
-    public static TeamFile Of(string path, string text) =>
-        TeamFile.Renewable(path, text, Command, old => UnmarkedFiles.OfSnapshot(new(path, old), text));
+    public static TeamFile Of(string path, string text) => TeamFile.Renewable(path, text, Command);
 
     /// <returns>Whether it has kept an image.</returns>
     /// <exception cref="ScenarioException">The team has made other changes. Today's snapshot is then beside it.</exception>
@@ -46,7 +45,7 @@ internal static class SnapshotFile
         return !without.Text.Contains(section, StringComparison.Ordinal) ? without : without with
         {
             Text = without.Text.Replace(section, section + lines, StringComparison.Ordinal),
-            AuthorOf = text => without.AuthorOf(text.Replace($"\n{lines}", "\n", StringComparison.Ordinal)),
+            IsOurs = text => without.IsOurs(text.Replace($"\n{lines}", "\n", StringComparison.Ordinal)),
         };
     });
 }

@@ -31,7 +31,7 @@ internal static class DashboardsVerb
 
     private static TeamFile FileOf(string path, string text)
     {
-        var file = TeamFile.Renewable(path, text, "dashboards", UnmarkedFiles.OfStaticFile);
+        var file = TeamFile.Renewable(path, text, "dashboards");
         if (Address.Match(text) is not { Success: true } usual
             || Address.Match(ImportContext.TextOf(path) ?? "") is not { Success: true } own)
         {
@@ -41,7 +41,7 @@ internal static class DashboardsVerb
         return file with
         {
             Text = Address.Replace(file.Text, _ => own.Value),
-            AuthorOf = old => file.AuthorOf(Address.Replace(old, _ => usual.Value)),
+            IsOurs = old => file.IsOurs(Address.Replace(old, _ => usual.Value)),
         };
     }
 }

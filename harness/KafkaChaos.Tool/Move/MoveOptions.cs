@@ -98,6 +98,5 @@ internal sealed class MoveOptions
         Console.Error.WriteLine(SafeText.Line($"Wrote {runbook.Files.Count} reassignment files to {folder}."));
     }
 
-    private static TeamFile FileOf(string path, string text) => TeamFile.Renewable(
-        path, text, "plan --move-to", old => UnmarkedFiles.OfReassignment(old, ImportContext.TextOf(MovesFile.UndoOf(path))));
+    private static TeamFile FileOf(string path, string text) => TeamFile.Renewable(path, text, "plan --move-to");
 }

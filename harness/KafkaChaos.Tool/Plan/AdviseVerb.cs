@@ -154,7 +154,7 @@ internal static class AdviseVerb
             throw new ScenarioException(broken.Problems);
         }
 
-        TeamFolder.Write(TeamFile.Renewable(wanted, text, "advise --write", old => UnmarkedFiles.OfAdvisedLayout(old, text)));
+        TeamFolder.Write(TeamFile.Renewable(wanted, text, "advise --write"));
         Console.Error.WriteLine(SafeText.Line($"Wrote {wanted}."));
         redacted.TellVariables(Console.Error.WriteLine);
     }

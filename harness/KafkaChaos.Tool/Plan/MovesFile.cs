@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Text;
-using KafkaChaos.Importing;
 
 namespace KafkaChaos.Tool;
 
@@ -11,19 +10,9 @@ internal static class MovesFile
     public static string UndoOf(string path) => Path.Combine(Path.GetDirectoryName(path) ?? "", $"{Path.GetFileNameWithoutExtension(path)}-undo{Path.GetExtension(path)}");
 
     /// <summary>Writes the moves and their undo, or neither.</summary>
-    public static void Write(string path, IReadOnlyList<PartitionMove> moves)
-    {
-        var forward = new SourceFile(path, ReassignmentFile.Of(moves, back: false));
-        var undo = new SourceFile(UndoOf(path), ReassignmentFile.Of(moves, back: true));
-        TeamFolder.Write(FileOf(undo, other: forward), FileOf(forward, other: undo));
-
-        // The two change together, so if the other is what it would be today, this one was edited.
-        static TeamFile FileOf(SourceFile file, SourceFile other) => TeamFile.Renewable(file.Path, file.Text, "plan --fix", old =>
-        {
-            var beside = ImportContext.TextOf(other.Path);
-            return beside == other.Text ? FileAuthor.Team : UnmarkedFiles.OfReassignment(old, beside);
-        });
-    }
+    public static void Write(string path, IReadOnlyList<PartitionMove> moves) => TeamFolder.Write(
+        TeamFile.Renewable(UndoOf(path), ReassignmentFile.Of(moves, back: true), "plan --fix"),
+        TeamFile.Renewable(path, ReassignmentFile.Of(moves, back: false), "plan --fix"));
 
     /// <summary>What the moves do, what is left, and the commands.</summary>
     /// <param name="moves">May be none.</param>

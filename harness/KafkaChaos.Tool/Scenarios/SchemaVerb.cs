@@ -46,10 +46,7 @@ internal static class SchemaVerb
     [
         .. from schema in All
            let path = Path.Combine(top, "scenarios", "schema", schema.Path)
-           select TeamFile.Renewable(path, schema.Text, "schema --write", UnmarkedFiles.OfStaticFile) with
-           {
-               Remedy = "Move it away, and try again.",
-           },
+           select TeamFile.Renewable(path, schema.Text, "schema --write") with { Remedy = "Move it away, and try again." },
     ];
 
     private static string Word(SourceFile schema) => schema.Path[..^Ending.Length];

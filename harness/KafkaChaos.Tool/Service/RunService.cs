@@ -80,11 +80,12 @@ internal sealed class RunService : RunSubcommand
         {
             var chosen = plan.Items.Select(item => item.Read.Required.Name).ToList();
             var written = files.Where(file => chosen.Contains(Path.GetFileNameWithoutExtension(file.Path)))
-                .Select(file => WrittenFile(file.Path, redacted.Of(file.Text)));
+                .Select(file => TeamFile.Renewable(file.Path, redacted.Of(file.Text), "run service --write"));
             return WriteOnly([.. written], given, redacted);
         }
 
-        var stored = files.Zip(input.Items, (file, item) => StoredFile(file.Path, redacted.Of(item.Read.Text))).ToList();
+        var stored = files.Zip(input.Items, (file, item) => TeamFile.Renewable(file.Path, redacted.Of(item.Read.Text), "run service"))
+            .ToList();
         TeamFolder.Check(stored);
         InputCheck.StopHere(needsDocker: true);
         TeamFolder.Write(stored);
@@ -129,12 +130,6 @@ internal sealed class RunService : RunSubcommand
     }
 
     private static bool NeverWorked(BatchRun run) => run.Judgement is null or { Impact.Service.Accepted: 0 };
-
-    private static TeamFile WrittenFile(string path, string text) =>
-        TeamFile.Renewable(path, text, "run service --write", old => UnmarkedFiles.OfServiceScenario(old, text));
-
-    private static TeamFile StoredFile(string path, string text) =>
-        TeamFile.Renewable(path, text, "run service", UnmarkedFiles.OfStoredScenario);
 
     private LongOutage ReadOutage(string given)
     {

@@ -124,7 +124,7 @@ internal sealed class BatchFolder(string runs, Action<string> say)
     private void SetAsideOthersResults()
     {
         var page = File.Exists(Page) ? File.ReadAllText(Page) : "";
-        if (page.StartsWith("Not started.", StringComparison.Ordinal) || TeamFile.Page(Page).AuthorOf(page) == FileAuthor.KafkaChaos)
+        if (page.StartsWith("Not started.", StringComparison.Ordinal) || TeamFile.Page(Page).IsOurs(page))
         {
             return;
         }
@@ -147,7 +147,7 @@ internal sealed class BatchFolder(string runs, Action<string> say)
         name is UpgradeBatch.Name or MoveBatch.Name or ClientBatch.Name or "spread"
         && Path.Combine(runs, $"{name}.html") is var page
         && File.Exists(page)
-        && TeamFile.Page(page).AuthorOf(File.ReadAllText(page)) == FileAuthor.KafkaChaos
+        && TeamFile.Page(page).IsOurs(File.ReadAllText(page))
             ? [page]
             : [];
 

@@ -5,7 +5,6 @@ using KafkaChaos.Model;
 using KafkaChaos.Runs;
 using KafkaChaos.Scenarios;
 using KafkaChaos.Tests.Outages;
-using KafkaChaos.Tool;
 using NUnit.Framework;
 using static KafkaChaos.Tests.Secrets.MarkedScenarios;
 
@@ -107,17 +106,6 @@ internal sealed class StoredScenarioTests
 
         Assert.That(stored.Scenario, Is.Not.Null);
         Assert.That(stored.MissingVariables, Is.EqualTo(["KAFKACHAOS_SECRET_SSL_KEYSTORE_PASSWORD"]));
-    }
-
-    [TestCase("${SERVICE_DB_PASSWORD}", "app", FileAuthor.ProbablyKafkaChaos)]
-    [TestCase("${SERVICE_DB_PASSWORD}", "edited", FileAuthor.Team)]
-    public void WrittenScenario_OfAnEarlierRelease_IsOursIfOnlyItsSecretsDiffer(string password, string name, FileAuthor author)
-    {
-        const string Today = "service: { name: app, env: { DB_PASSWORD: '${KAFKACHAOS_SECRET_DB_PASSWORD}' } }";
-
-        var found = UnmarkedFiles.OfServiceScenario($"service: {{ name: {name}, env: {{ DB_PASSWORD: '{password}' }} }}", Today);
-
-        Assert.That(found, Is.EqualTo(author));
     }
 
     [Test]

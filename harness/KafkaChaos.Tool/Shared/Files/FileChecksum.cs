@@ -15,11 +15,6 @@ internal sealed class FileChecksum(string command, string name)
 
     private static Regex Sum => field ??= new($"(?<={Label})[0-9a-f]{{16}}");
 
-    public static bool IsIn(string text) => Sum.IsMatch(text);
-
-    /// <summary>The space at the end doesn't count, because editors and hooks change it unasked.</summary>
-    public static string HashOf(string text) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text.TrimEnd())))[..16];
-
     /// <param name="text">YAML that ends in a line feed, or a JSON object.</param>
     public string AddTo(string text)
     {
@@ -48,5 +43,7 @@ internal sealed class FileChecksum(string command, string name)
         return (text[..firstKey] + JsonComment, $".\",{text[1..]}");
     }
 
-    private string SumOf(string text) => HashOf($"{command}\n{name}\n{text}");
+    // The space at the end doesn't count, because editors and hooks change it unasked.
+    private string SumOf(string text) =>
+        Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes($"{command}\n{name}\n{text}".TrimEnd())))[..16];
 }

@@ -21,7 +21,6 @@ internal static class TeamFolder
                 Draft(place, drafts[place]);
             }
 
-            changes.ForEach(KeepCopyIfUnproved);
             foreach (var place in changes)
             {
                 if (place.IsEmpty)
@@ -46,9 +45,8 @@ internal static class TeamFolder
     /// <summary>Deletes a file that <see cref="Write"/> would replace, if there is one.</summary>
     public static void Delete(TeamFile file)
     {
-        if (Inspect([file]) is [{ OldText: not null } place])
+        if (Inspect([file]) is [{ OldText: not null }])
         {
-            KeepCopyIfUnproved(place);
             File.Delete(file.Path);
         }
     }
@@ -85,14 +83,13 @@ internal static class TeamFolder
         using var reader = new StreamReader(target.FullName, new UTF8Encoding(false), detectEncodingFromByteOrderMarks: true);
         var saved = reader.ReadToEnd();
         var text = TeamFile.WithLineFeeds(saved);
-        var author = text == file.Text ? FileAuthor.KafkaChaos : file.AuthorOf(text);
+        var isOurs = text == file.Text || file.IsOurs(text);
         return place with
         {
             OldText = text,
-            Author = author,
             LineEnd = saved == text ? "\n" : "\r\n",
             Encoding = reader.CurrentEncoding,
-            Obstacle = author == FileAuthor.Team ? "this command did not write this file, or it was edited since"
+            Obstacle = !isOurs ? "this command did not write this file, or it was edited since"
                 : target.IsReadOnly && text != file.Text ? "this file is read-only"
                 : null,
         };
@@ -110,21 +107,6 @@ internal static class TeamFolder
         File.WriteAllText(draft, place.File.Text.Replace("\n", place.LineEnd, StringComparison.Ordinal), place.Encoding);
     }
 
-    private static void KeepCopyIfUnproved(Place place)
-    {
-        if (place.Author != FileAuthor.ProbablyKafkaChaos)
-        {
-            return;
-        }
-
-        var path = place.File.Path;
-        var copy = Enumerable.Range(1, int.MaxValue)
-            .Select(number => number == 1 ? $"{path}.old" : $"{path}.old-{number}")
-            .First(name => !Path.Exists(name));
-        File.Copy(place.Target, copy);
-        Console.Error.WriteLine(SafeText.Line($"{path} had no checksum yet. In case you had edited it, it is kept as {copy}."));
-    }
-
     /// <summary>What is at a file's path now.</summary>
     /// <param name="File">What is to be written.</param>
     /// <param name="Target">The full path, after all symbolic links.</param>
@@ -135,8 +117,6 @@ internal static class TeamFolder
 
         /// <summary>It has nothing to lose, but may be a pipe or a device, which must be neither read nor replaced.</summary>
         public bool IsEmpty { get; init; }
-
-        public FileAuthor? Author { get; init; }
 
         public string LineEnd { get; init; } = "\n";
 

@@ -34,9 +34,6 @@ internal sealed class ImportSnapshot
     /// <summary>Null if somebody has broken the file.</summary>
     public Topology? Saved => field ??= ScenarioReader.ReadOwnTopology(File.Text, File.Path).Topology;
 
-    /// <summary>Whether its nodes, topics and settings are still those that the import found.</summary>
-    public bool HasFactsAsWritten => Saved is not null && _origin.At("checksum")?.Said == ChecksumOf(Saved);
-
     /// <summary>Null if the snapshot is too old to have them.</summary>
     public List<Fingerprint>? Fingerprints => _origin.At(BasesKey) is null ? null : Fingerprint.ReadAll(File.Text);
 

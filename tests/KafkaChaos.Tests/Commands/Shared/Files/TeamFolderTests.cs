@@ -145,17 +145,6 @@ internal sealed class TeamFolderTests
     }
 
     [Test]
-    public void Write_OverAFileThatIsOnlyProbablyOurs_KeepsACopyUnderAFreeName()
-    {
-        File.WriteAllText(First, "a: 1\n");
-        File.WriteAllText($"{First}.old", "a: 0\n");
-
-        TeamFolder.Write(TeamFile.Renewable(First, "a: 2\n", "command", _ => FileAuthor.ProbablyKafkaChaos));
-
-        Assert.That((File.ReadAllText($"{First}.old"), File.ReadAllText($"{First}.old-2")), Is.EqualTo(("a: 0\n", "a: 1\n")));
-    }
-
-    [Test]
     public void Delete_OfPages_RemovesOursAndRefusesTheTeams()
     {
         File.Copy(Path.Combine(Repository.Root, "harness", "KafkaChaos.Checking", "Reports", "Html", "Pages", "head.html"), First);

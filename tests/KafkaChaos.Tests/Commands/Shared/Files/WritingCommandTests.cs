@@ -1,10 +1,9 @@
-using KafkaChaos.Tool;
 using NUnit.Framework;
 
 namespace KafkaChaos.Tests.Commands;
 
 /// <summary>Each command that writes into a team's folders, over its own files and over the team's.</summary>
-/// <remarks>The archive has what <see cref="All"/> wrote at 7dd8f600, which left no checksums, and their inputs.</remarks>
+/// <remarks>The archive has what <see cref="All"/> wrote at f98779f7, and their inputs.</remarks>
 [SecondTier]
 internal sealed class WritingCommandTests
 {
@@ -25,7 +24,7 @@ internal sealed class WritingCommandTests
     private const string Listing = "find . -type f ! -name '*.new' -exec cksum {} + | sort";
 
     private static readonly string Archive =
-        Path.Combine(Repository.Root, "tests", "KafkaChaos.Tests", "Commands", "Shared", "Files", "unmarked.tar.gz");
+        Path.Combine(Repository.Root, "tests", "KafkaChaos.Tests", "Commands", "Shared", "Files", "written.tar.gz");
 
     private TeamRepository _team = null!;
 
@@ -39,36 +38,22 @@ internal sealed class WritingCommandTests
     [TearDown]
     public void RemoveFolder() => _team.Dispose();
 
-    [TestCase(MorePartitions, Accept, Snapshot, "partitions: 9", true)]
-    [TestCase(OtherTopic, Fix, "moves-undo.json", "parcels", true)]
-    [TestCase(OtherTopic, Move, "move/topics-1.json", "parcels", true)]
-    [TestCase("true", $"{Advise} 9", "wanted.yaml", "kafka: 3", true)]
-    [TestCase("true", Dashboards, "monitoring/prometheus/alerts.yaml", "KafkaChaos checksum", false)]
-    [TestCase("true", Schema, "scenarios/schema/batch.schema.json", "KafkaChaos checksum", false)]
-    public async Task File_OfAReleaseWithoutChecksums_IsRenewed(string change, string command, string file, string news, bool keepsCopy)
+    [TestCase(MorePartitions, Accept, Snapshot, "partitions: 9")]
+    [TestCase(OtherTopic, Fix, "moves-undo.json", "parcels")]
+    [TestCase(OtherTopic, Move, "move/topics-1.json", "parcels")]
+    [TestCase("true", $"{Advise} 9", "wanted.yaml", "kafka: 3")]
+    [TestCase("true", Schema, "scenarios/schema/scenario.schema.json", "value-file")]
+    public async Task File_OfAnEarlierRelease_IsRenewed(string change, string command, string file, string news)
     {
         await _team.TypeAsync($"{change}; sed -i 's/$/\\r/' {file}; {command}");
 
         Assert.That(_team.TextOf(file), Does.Contain(news).And.EndWith("\r\n"));
-        Assert.That(File.Exists(Path.Combine(_team.Folder, $"{file}.old")), Is.EqualTo(keepsCopy));
-    }
-
-    // While today's texts are the same, the commands would renew these files even without knowing them.
-    [Test]
-    public void StaticFiles_OfAReleaseWithoutChecksums_AreKnownByThemselves()
-    {
-        var files = ((string[])["monitoring", "scenarios"])
-            .SelectMany(folder => Directory.GetFiles(Path.Combine(_team.Folder, folder), "*", SearchOption.AllDirectories));
-
-        var authors = files.Select(file => UnmarkedFiles.OfStaticFile(File.ReadAllText(file)));
-
-        Assert.That(authors, Has.Exactly(13).EqualTo(FileAuthor.KafkaChaos));
     }
 
     [Test]
-    public async Task Files_WithChecksums_AreRenewedWithoutCopies()
+    public async Task Files_WithChecksums_AreRenewed()
     {
-        await _team.TypeAsync($"{All}; {Service}; find . -name '*.old' -delete");
+        await _team.TypeAsync($"{All}; {Service}");
 
         await _team.TypeAsync($"{MorePartitions}; sed -i s/orders/parcels/ today.yaml; {All}; {Service} --outage 7m");
 
@@ -76,7 +61,6 @@ internal sealed class WritingCommandTests
         string[] ofTopics = ["moves.json", "wanted.yaml", "move/topics-1-undo.json"];
         Assert.That(ofTopics.Select(_team.TextOf), Has.All.Contains("parcels"));
         Assert.That(_team.TextOf("service/shop-long-outage.yaml"), Does.Contain("after: 7m"));
-        Assert.That(await _team.TypeAsync("find . -name '*.old'"), Is.Empty);
     }
 
     [TestCase(AddTopic, Accept)]
