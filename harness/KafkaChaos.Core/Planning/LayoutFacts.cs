@@ -98,6 +98,6 @@ internal static class LayoutFacts
     private static IEnumerable<(string Name, string? Value)> SettingsOf(Topology topology, NodeKind kind) =>
         from setting in Defaults.Effective(topology, kind)
         where setting.Value is "true" or "false" or "yes" or "no" || long.TryParse(setting.Value, out _)
-        where !setting.Key.Contains("password", StringComparison.OrdinalIgnoreCase)
+        where Harmless.IsSetting(setting.Key, setting.Value)
         select (setting.Key, (string?)setting.Value);
 }

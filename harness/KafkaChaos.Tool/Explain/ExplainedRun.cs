@@ -50,8 +50,9 @@ internal sealed record ExplainedRun(string Folder, ReadResult Read, Judgement Ju
                 + $"copy its topology with {ToolName.Here} import --bootstrap, and explain a run on that");
         }
 
-        var read = files.ReadScenario(recorded.Scenario.Name, restore: OriginalFiles.Restorer(OriginalsOf(files)));
-        if (!File.Exists(files.Originals) && HasNamelessSecret(read))
+        var originals = OriginalsOf(files);
+        var read = files.ReadScenario(recorded.Scenario.Name, restore: OriginalFiles.Restorer(originals));
+        if (originals.Count == 0 && HasNamelessSecret(read))
         {
             throw Refusal(path, "the run's folder doesn't keep the service's secret; write it as ${NAME}, and run again");
         }
@@ -62,7 +63,7 @@ internal sealed record ExplainedRun(string Folder, ReadResult Read, Judgement Ju
             throw Refusal(path, "this run lost nothing and had no outage, so there is no damage to explain");
         }
 
-        Runnable.RequireVariables(read);
+        Runnable.RequireVariables(read, originals.Find(file => read.MissingVariables.Any(file.Variables.ContainsKey))?.Paths[0]);
         return run;
     }
 

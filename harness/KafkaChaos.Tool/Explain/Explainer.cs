@@ -207,7 +207,9 @@ internal sealed class Explainer
     private FixedScenario WriteFixed(Change fix, FixEffect effect)
     {
         var (read, difference) = _controls.Fixed(fix, effect.Stopped);
-        TeamFolder.Write(FixedFileWith(new StoredScenario(read.Secrets).Of(read.Text)));
+        var stored = new StoredScenario(read.Secrets);
+        TeamFolder.Write(FixedFileWith(stored.Of(read.Text)));
+        stored.TellVariables(line => Say($"{Path.GetFileName(FixedFile)}: {line}"));
         return new(effect, FixedFile, difference);
     }
 

@@ -37,7 +37,7 @@ internal static class HostConsent
     internal static string Warning(IEnumerable<TeamService> services, bool isWhole)
     {
         var commands = services.SelectMany(service => HostCommand.AllOf(service, text => text.AsWritten()));
-        var lines = commands.Select(command => Describe(command, isWhole)).Distinct().ToList();
+        var lines = commands.DistinctBy(command => Describe(command, isWhole: true)).Select(command => Describe(command, isWhole)).ToList();
         var subject = Plurals.Agree(lines.Count, "This command runs", "These commands run");
         return string.Join('\n', [$"{subject} on your machine as you, and can reach your files and your network:", .. lines]);
     }

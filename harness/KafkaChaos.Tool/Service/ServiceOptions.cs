@@ -85,7 +85,11 @@ internal sealed class ServiceOptions
         // On a linked machine, the user's own program has looked for them.
         if (LinkedMachine.Current is null && files.FirstOrDefault(file => !File.Exists(file)) is { } missing)
         {
-            throw Refusal($"there is no file {missing}{(command.Length == 0 ? "; if this is its command, put -- before it" : "")}");
+            // A word that is no path may be the rest of a value that lacked its quotes.
+            var what = missing.AsSpan().ContainsAny("./")
+                ? $"there is no file {missing}"
+                : "an argument is no file; put values with spaces in quotes";
+            throw Refusal($"{what}{(command.Length == 0 ? "; if this is its command, put -- before it" : "")}");
         }
 
         var name = parsed.GetValue(_name) ?? NameOf(image, command) ?? throw Refusal("name the service with --service");

@@ -129,7 +129,8 @@ internal sealed class BatchFolder(string runs, Action<string> say)
             return;
         }
 
-        foreach (var path in new[] { JUnit, Page }.Where(File.Exists))
+        // A suite that starts at the same time may have written only its first file yet.
+        foreach (var path in new[] { JUnit, Page }.Where(path => File.Exists(path) && !IsPlaceholder(path)))
         {
             var aside = $"{path}.old";
             while (Path.Exists(aside))
@@ -141,6 +142,8 @@ internal sealed class BatchFolder(string runs, Action<string> say)
             say($"{path} is not from a suite; it is now {aside}");
         }
     }
+
+    private static bool IsPlaceholder(string path) => File.ReadAllText(path).Contains(SeeTheLog, StringComparison.Ordinal);
 
     // The folder may be one in which a team has its own page of that name.
     private string[] OwnPages(string? name) =>

@@ -23,8 +23,10 @@ internal static class Runnable
     /// <exception cref="ScenarioException">It can't be run.</exception>
     public static void Require(RunPlan plan) => Require(plan.Read, plan.IsWatched ? _ => [] : NotYet.OfTopology);
 
+    /// <param name="read">A scenario.</param>
+    /// <param name="original">A file that had the values when the scenario was stored; null if none is known.</param>
     /// <exception cref="EnvironmentException">The scenario takes a value from a variable that is not set.</exception>
-    public static void RequireVariables(ReadResult read)
+    public static void RequireVariables(ReadResult read, string? original = null)
     {
         if (read.MissingVariables is [_, ..] missing)
         {
@@ -33,7 +35,8 @@ internal static class Runnable
                 read.Required.Name,
                 $"the environment has no variable {string.Join(", ", missing)}",
                 "a value for each ${NAME}",
-                "set each to the text that it stands for in the scenario, and start again");
+                "set each to the text that it stands for in the scenario"
+                + (original is null ? ", and start again" : $", or restore {original}, which is gone or has changed"));
         }
     }
 

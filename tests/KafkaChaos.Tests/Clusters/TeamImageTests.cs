@@ -31,7 +31,7 @@ public sealed class TeamImageTests
         var later = TeamImage.Of(topology, new(NodeKind.Kafka, "4.3.1"))!;
 
         Assert.That((later.Name, later.Java), Is.EqualTo(("team/kafka:4.3.1-7", "/jdk/bin/java")));
-        Assert.That((later.Jars.Single(), later.Environment["A"]), Is.EqualTo(("/app", "b")));
+        Assert.That((later.Jars.Single(), later.Environment["A"].Reveal()), Is.EqualTo(("/app", "b")));
     }
 
     [TestCase("version: 7.9.2")]

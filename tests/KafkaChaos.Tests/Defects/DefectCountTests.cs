@@ -147,7 +147,7 @@ internal sealed class DefectCountTests
         var patched = $"{Defect.RepositoryOf(defect.Release)}:{defect.Release.Version}";
         Assert.That(scenario.NodeReleases, Does.Contain(defect.Release));
         Assert.That(image?.Name, Is.EqualTo(defect.Published is null ? patched : null));
-        Assert.That(image?.Environment["KAFKACHAOS_DEFECT"], Is.EqualTo(defect.Published is null ? name : null));
+        Assert.That(image?.Environment["KAFKACHAOS_DEFECT"].Reveal(), Is.EqualTo(defect.Published is null ? name : null));
     }
 
     [Test]

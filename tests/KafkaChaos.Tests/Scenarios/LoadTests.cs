@@ -109,7 +109,7 @@ public sealed class LoadTests
     [TestCase("partitioner")]
     [TestCase("sasl.username")]
     public void SettingsOfAProducerThatTheHarnessOwnsAreRefused(string name) =>
-        Sample.HasOneProblem(With($"{{ rate: 1/s, settings: {{ §{name}: x }} }}"), $"load.settings.{name}", "KafkaChaos sets this itself", "given x");
+        Sample.HasOneProblem(With($"{{ rate: 1/s, settings: {{ §{name}: x }} }}"), $"load.settings.{name}", "KafkaChaos sets this itself");
 
     [TestCase("bootstrap.servers")]
     [TestCase("group.id")]

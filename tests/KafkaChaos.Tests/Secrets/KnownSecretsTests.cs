@@ -76,6 +76,12 @@ internal sealed class KnownSecretsTests
     [TestCase("curl -H X-Api-Key:¤ http://app", "sesame")]
     [TestCase("curl -H 'Cookie: ¤' http://app", "a=1; session=sesame")]
     [TestCase("./deploy ¤", "ghp_16C7e42F292c6912E7710c83")]
+    [TestCase("{\"secret\":¤,\"id\":1}", "12345678")]
+    [TestCase("(tool --secret ¤)|tee", "sesame")]
+    [TestCase("tool --password ¤>log", "sesame")]
+    [TestCase("PGPASSWORD=¤ psql", "open\\ sesame")]
+    [TestCase("Driver=x;Password={¤};", "open;sesame")]
+    [TestCase("echo ¤ | docker login -u ann --password-stdin", "sesame")]
     public void Command_WithASecret_LosesOnlyThat(string command, string secret) => Assert.That(
         KnownSecrets.HideOwn(command.Replace("¤", secret, StringComparison.Ordinal)),
         Is.EqualTo(command.Replace("¤", Harmless.Hidden, StringComparison.Ordinal)));
@@ -101,6 +107,10 @@ internal sealed class KnownSecretsTests
     [TestCase("docker run -v secrets:/run/secrets team/app:1@sha256:0123 auth:8080")]
     [TestCase("{\"kind\": \"token\", \"id\": 5, \"password\": null}")]
     [TestCase("ssl.client.auth = required ssl.key.password = [hidden] traceId=4bf92f3577b34da6a3ce929d0e0e4736")]
+    [TestCase("ssh -o PasswordAuthentication=no {host} stop")]
+    [TestCase("ansible {host} --private-key id_rsa -a stop")]
+    [TestCase("tsh ssh --auth okta {host} stop")]
+    [TestCase("tool --password $(cat /run/password)")]
     public void Command_WithoutASecret_Stays(string command) => Assert.That(SecretPatterns.In(command), Is.Empty);
 
     [TestCaseSource(nameof(PasswordsOfKafka))]
@@ -191,6 +201,15 @@ internal sealed class KnownSecretsTests
         var secrets = ScenarioReader.ReadText(MarkedScenarios.OfHostService, "marked.yaml").Secrets;
 
         Assert.That(secrets.Excerpt("./migrate: zebra is unknown at localhost:8080"), Is.EqualTo("./migrate: *** is unknown at localhost:8080"));
+    }
+
+    [Test]
+    public void Quote_OfAProgram_LacksAnOrdinarySecretThatItsLogKeeps()
+    {
+        var secrets = new KnownSecrets();
+        secrets.AddVariable("VENDOR_TOKEN", "sesame");
+
+        Assert.That((secrets.Excerpt("got sesame"), secrets.HideInLog("got sesame")), Is.EqualTo(("got ***", "got sesame")));
     }
 
     [Test]

@@ -29,6 +29,7 @@ internal sealed class RefusedInputTests
     [TestCase("env: { MODE: zebra }", "env: MODE=zebra", "service.env")]
     [TestCase("env: { MODE: zebra }", "env: { MODE=zebra }", "service.env.MODE=...")]
     [TestCase("env: { MODE: zebra }", "env: { 'MODE zebra': x }", "service.env.MODE ...")]
+    [TestCase("env: { MODE: zebra }", "env: { MODE: a,zebra }", "service.env...")]
     [TestCase("[serve, zebra]", "serve zebra", "service.command")]
     [TestCase("topic: in, key: \"zebra-{id}\"", "url: 'localhost:80/zebra'", "service.input.url")]
     [TestCase("metadata: kraft", "metadata: kraft, settings: { mode=zebra }", "topology.kafka.settings.mode=...")]

@@ -67,6 +67,7 @@ internal sealed class SecretOptionTests
     [TestCase("run|service|--input|orders|--header|Mode: zebra=|--header|Size=zebra\u00e4|--|true")]
     [TestCase("run|service|--input|orders|--|MODE=zebra|true")]
     [TestCase("run|service|--input|orders|--|true zebra")]
+    [TestCase("run|service|--input|orders|--set-up|./login.sh|zebra|--|true")]
     [TestCase("watch|given.yaml|--|true zebra")]
     [TestCase("up|--|true zebra")]
     public async Task Command_WithARefusedOption_DoesNotQuoteIt(string command)

@@ -2,6 +2,7 @@ using KafkaChaos.Checking;
 using KafkaChaos.Clusters;
 using KafkaChaos.Histories;
 using KafkaChaos.Model;
+using KafkaChaos.Planning;
 using KafkaChaos.Runs;
 using KafkaChaos.Scenarios;
 using KafkaChaos.Tests.Outages;
@@ -144,6 +145,26 @@ internal sealed class StoredScenarioTests
         Assert.That(zooKeeper.TeamImage!.Environment["VENDOR"].Reveal(), Is.EqualTo("giraffe-7"));
         Assert.That(read.Secrets.Hide("logged giraffe-7"), Is.EqualTo("logged ***"));
         Assert.That(new StoredScenario(read.Secrets).Of(text), Does.Contain(name).And.Not.Contain("giraffe"));
+    }
+
+    [Test]
+    public void Variable_ThatHasAFolder_LeavesThePathsInMessages()
+    {
+        var name = $"FOLDER_OF_TEST_{Guid.NewGuid():N}";
+        Environment.SetEnvironmentVariable(name, "/home/ann");
+        var text = OfContainerService.Replace("MODE: zebra", $"DATA: '${{{name}}}/data'", StringComparison.Ordinal);
+
+        Assert.That(ScenarioReader.ReadText(text, "marked.yaml").Secrets.Hide("/home/ann/runs"), Is.EqualTo("/home/ann/runs"));
+    }
+
+    [Test]
+    public void FactsOfANight_WithANumberInAnUnknownSetting_LackIt()
+    {
+        var text = OfClients.Replace("plugin.mode: zebra", "plugin.mode: 4711", StringComparison.Ordinal);
+
+        var facts = LayoutFacts.Of(ScenarioReader.ReadText(text, "marked.yaml").Required.Topology);
+
+        Assert.That(facts, Does.ContainKey("num.io.threads").And.Not.ContainValue("4711"));
     }
 
     [Test]

@@ -15,7 +15,7 @@ internal static class Harmless
     {
         var setting = new StatedSetting(name, value);
         var takesClass = setting.TakesClass || setting.IsJaas || ZooKeeperKeys.TakesClass(name);
-        return (IsKnown(setting) && !UrlWithSecret.IsMatch(value)) || (takesClass && setting.Items.All(ClassName.IsMatch));
+        return (IsKnown(setting) && !UrlBeyondHost.IsMatch(value)) || (takesClass && setting.Items.All(ClassName.IsMatch));
     }
 
     /// <returns>The value, or a mark in its place.</returns>
@@ -70,5 +70,5 @@ internal static class Harmless
 
     private static Regex Login => field ??= new(@"://[^/\s]*@");
 
-    private static Regex UrlWithSecret => field ??= new(@"://[^,\s]*[@?]");
+    private static Regex UrlBeyondHost => field ??= new(@"://[^,\s]*([@?]|/[^,\s])");
 }

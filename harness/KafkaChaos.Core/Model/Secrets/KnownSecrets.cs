@@ -95,7 +95,12 @@ internal sealed class KnownSecrets
         // A cut may have left half of a character, which no encoder takes.
         value = Encoding.UTF8.GetString(Encoding.UTF8.GetBytes(value));
         var spellings = SpellingsOf(value).Distinct().Where(spelling => !SecretPatterns.IsOrdinary(spelling));
-        Add(new SecretList { Spellings = spellings.ToDictionary(text => text, _ => name), Assignments = [$"{name}={value}"] });
+        Add(new SecretList
+        {
+            Spellings = spellings.ToDictionary(text => text, _ => name),
+            Assignments = [$"{name}={value}"],
+            Words = [value],
+        });
     }
 
     public void Add(SecretList more)

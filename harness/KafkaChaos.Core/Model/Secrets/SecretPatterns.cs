@@ -13,7 +13,8 @@ internal static class SecretPatterns
     // These tell about a secret, or are the key of a record.
     private const string NotAbout = """
         ^(?!-*(ask|no)-|.*(file|path|location|dir|folder|class|algorithm|iterations|length|enabled?|type|name|provider
-            |source|client.id|[._]ms|seconds|minutes|hours|topic|exception|(partition|routing|record|message|sort|cache).?key)$)
+            |source|client.id|[._]ms|seconds|minutes|hours|topic|exception|backend|through|-private-key
+            |(partition|routing|record|message|sort|cache).?key)$)
         """;
 
     // Secrets that are in quotes, or are a word of a list, end only there.
@@ -107,10 +108,10 @@ internal static class SecretPatterns
 
     private static Regex PasswordName => field ??= new(
         $"""
-        webhook|{NotAbout}.*(passw(or)?d|passphrase|pwd|secret|credential|superDigest
+        webhook|{NotAbout}.*(passw(or)?d|passphrase|pwd|secret|credential|creds|superDigest
             |(api|access|account|license|auth|private|master|signing|encryption|keystore|ssl)[_.-]?key(?![a-z])
             |((?<!by|com|ask)pass|token|license|jaas.config|user.info|key.pem|certificate.chain|truststore.certificates)$
-            |(?<![a-z])((pass|pw)(?![a-z])|(auth|authorization|cookie|dsn|pat|pin|salt|signature)$))
+            |(?<![a-z])((pass|pw)(?![a-z])|(authorization|cookie|dsn|pat|pin|salt|signature)$))
         """,
         AnyCase);
 
@@ -137,16 +138,17 @@ internal static class SecretPatterns
 
     private static Regex Value => field ??= new(
         $$"""
-        \G(?:{{Quoted}}|(?<=[^=]>)(?<secret>[^<]{1,999})</
+        \G(?:{{Quoted}}|(?<=[^=]>)(?<secret>[^<]{1,999})</|(?<==)\{(?<secret>[^}"']{0,99};[^}]{0,99})\}
+        |(?<=":\s*)(?<secret>[^\s"',}\]]+)|(?<=\w\s+)(?!\$\()(?<secret>(?:\\.|[^\s"';|<>()])+)
         |["']?(?:(?:basic|bearer|digest|token|apikey|negotiate|ntlm|oauth|splunk)(?:\ |%20))?
-            (?<secret>(?<=\s)[^\s"';]+|[^\s"';&]+))
+            (?<secret>(?:\\\ |[^\s"';&])+))
         """,
         AnyCase);
 
     private static Regex ShortValue => field ??= new("""\G\\?["']?(?<secret>\w{1,11})\b""");
 
     private static Regex Choice => field ??= new(
-        @"^(none|null|true|false|required|requested|want|need|optional|\[hidden\])[,)}\]]*\z", RegexOptions.IgnoreCase);
+        @"^(none|null|true|false|yes|no|on|off|required|requested|want|need|optional|\[hidden\])[,)}\]]*\z", RegexOptions.IgnoreCase);
 
     private static Regex FilePath => field ??= new(@"^[\w.~-]*(/[\w.-]+)+\z");
 
@@ -177,7 +179,8 @@ internal static class SecretPatterns
         |\b(?:bearer\ (?<secret>[^\s"']+)|cookie:\ *(?<secret>[^"'\n\f]+))
         |(?:[?&](?:key|sig)=|\buser_[\w.@-]{1,99}\ *=\ *(?=\\?")){{Assigned}}
         |\b(?:identified\s+by|password)\s+'(?<secret>[^']+)'
-        |\b(?:echo|printf)\s+{{Argument}}(?<!\s)(?=\s*\|\s*(?:ssh\b[^|;&\n]*\s["']?)?sudo\s+(?:-\w+\s+)*-\w*S)
+        |\b(?:echo|printf)\s+{{Argument}}(?<!\s)
+            (?=\s*\|\s*(?:(?:ssh\b[^|;&\n]*\s["']?)?sudo\s+(?:-\w+\s+)*-\w*S|[^|;&\n]{0,199}--password-stdin))
         |-pass(?:in|out)?\s+pass:{{Argument}}
         |(?-i:
             \bsshpass\s+(?:-\w\s+)*?-p\s*{{Argument}}

@@ -170,8 +170,8 @@ internal sealed record ServiceFeed(string? Topic, PrivateText? Url)
     /// <summary>The texts that are sent with each input.</summary>
     public IEnumerable<PrivateText> Templates => [Url ?? Key, Method == "GET" ? "" : Value, .. Headers.Values];
 
-    /// <summary>The scheme, the host and the port of its URL; null for a topic.</summary>
-    public Uri? Address => Url is null ? null : new(Harmless.Url(Url.Reveal(), _ => ""));
+    /// <summary>The scheme, the host and the port of its URL; null for a topic, and while a variable in those is not set.</summary>
+    public Uri? Address => Uri.TryCreate(Harmless.Url(Url?.Reveal() ?? "", _ => ""), UriKind.Absolute, out var address) ? address : null;
 
     /// <summary>Null leaves the rate to the warm-up.</summary>
     public double? StatedRate { get; init; }

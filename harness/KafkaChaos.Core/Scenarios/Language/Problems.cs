@@ -77,13 +77,15 @@ internal sealed class Problems
     // Where the key itself is the error, it is what was given.
     private static Problem Without(HashSet<string> privateTexts, Problem problem)
     {
-        var key = AfterName.Replace(problem.Key, "$1...");
+        var lastKey = problem.Key[(problem.Key.LastIndexOf('.') + 1)..];
+        var isRestOfValue = lastKey.Length > 0 && privateTexts.Contains($",{lastKey}");
+        var key = isRestOfValue ? problem.Key[..^lastKey.Length] + ".." : AfterName.Replace(problem.Key, "$1...");
         var isShown = problem.Given is { } given && !privateTexts.Contains(given)
             && (key == problem.Key || !problem.Key.EndsWith(given, StringComparison.Ordinal));
         return problem with
         {
             Key = key,
-            Given = isShown ? KnownSecrets.HideOwn(Harmless.WithoutLogins(problem.Given!)) : null,
+            Given = isShown ? KnownSecrets.HideOwn(AfterName.Replace(Harmless.WithoutLogins(problem.Given!), "$1...")) : null,
         };
     }
 

@@ -12,9 +12,6 @@ internal sealed class Reading(string file)
 
     internal ScenarioSecrets Secrets => field ??= new(this);
 
-    /// <summary>Whether variables get their values. If nothing will run, the result must not depend on the environment.</summary>
-    internal bool FillsIn => !IsStored && !StartsNothing;
-
     /// <summary>Whether nothing will be launched, so that places without nodes are right.</summary>
     internal bool OnlyPlanned { get; set; }
 

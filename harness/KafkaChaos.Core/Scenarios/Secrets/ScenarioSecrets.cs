@@ -25,8 +25,10 @@ internal sealed class ScenarioSecrets(Reading reading)
                 return text.Value;
             }
 
+            // If nothing will run, the result must not depend on the environment.
             Note(text);
-            return reading.FillsIn && !text.IsOfRunbook && text.Section != RootReader.ClusterKey ? FillIn(text) : text.Value;
+            var willRun = !reading.IsStored && !reading.StartsNothing;
+            return willRun && !text.IsOfRunbook && text.Section != RootReader.ClusterKey ? FillIn(text) : text.Value;
         });
     }
 
@@ -119,9 +121,14 @@ internal sealed class ScenarioSecrets(Reading reading)
             return;
         }
 
-        _known.Add(name, value);
-        _known.Add(text.Kind is TextKind.Setting or TextKind.Variable ? text.Key : name, value);
-        _known.AddText(name, value);
+        // A command's other variables are for its shell. Our messages name folders that one such as HOME has, too.
+        if (isNeeded || (text.Kind == TextKind.Variable && !Path.IsPathRooted(value)))
+        {
+            _known.Add(name, value);
+            _known.Add(text.Kind is TextKind.Setting or TextKind.Variable ? text.Key : name, value);
+        }
+
+        _known.AddVariable(name, value);
         _known.AddWords(value);
 
         // Our own messages repeat such a text, so even an ordinary word must go.

@@ -28,11 +28,15 @@ internal static class SecretKeys
     /// <summary>The texts that no error may quote, also where one stands in the place of a map.</summary>
     public static IEnumerable<string> PrivateTextsIn(YamlNode root)
     {
-        var texts = new List<string>();
+        var (texts, lastLine) = (new List<string>(), -1);
         Change(root, text =>
         {
             var isPrivate = text.IsPrivate || text.Key is "env" or "headers" or "settings" or "faults" or "input";
             texts.AddRange(isPrivate ? text.Value.Split(SecretPatterns.WordSeparator) : []);
+
+            // In braces, what follows a comma in a value becomes a key without one. It is listed with that comma.
+            texts.AddRange(text.Value.Length == 0 && text.At.Line == lastLine ? [$",{text.Key}"] : []);
+            lastLine = isPrivate ? text.At.Line : lastLine;
             return text.Value;
         });
         foreach (var text in texts)
@@ -45,7 +49,7 @@ internal static class SecretKeys
     {
         switch (node)
         {
-            case YamlScalar { IsNothing: false } scalar:
+            case YamlScalar scalar when !scalar.IsNothing || scalar.Value.Length == 0:
                 return With(scalar, change(place with { Value = scalar.Value, At = scalar.At }));
             case YamlList list when place.Kind == TextKind.Command && list.Items.All(item => item is YamlScalar):
                 return ChangeWords(list, place, change);

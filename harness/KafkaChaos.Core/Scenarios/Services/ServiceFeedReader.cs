@@ -24,7 +24,7 @@ internal sealed class ServiceFeedReader : SectionReader<ServiceFeed>
 
     private static readonly Field<PrivateText> Url = new(
         "url",
-        new PrivateReader(Words.Matching("a URL such as http://billing:8080/orders", UrlPattern)),
+        new PrivateReader(Words.Matching("a URL without a login, such as http://billing:8080/orders", UrlPattern)),
         "Where it takes HTTP requests.");
 
     private static readonly Field<string> Method = new(
@@ -86,6 +86,9 @@ internal sealed class ServiceFeedReader : SectionReader<ServiceFeed>
         return feed is { Topic: null, Url: null } ? null : feed;
     }
 
+    // A stored scenario has variables in place of its URL and its templates.
+    private static bool LacksVariable(PrivateText text) => VariableReferences.In(text.Reveal()).Any(VariableReferences.IsOwn);
+
     private static void Check(Section section, ServiceFeed feed)
     {
         var (owner, maxRate) = section.Has(Url) ? ((Field)Topic, MaxRequestRate) : (Url, MaxRate);
@@ -105,7 +108,7 @@ internal sealed class ServiceFeedReader : SectionReader<ServiceFeed>
             section.Error(Rate, $"must be from {ServiceFeed.RateText(ServiceFeed.MinRate)} to {maxRate}/s");
         }
 
-        if (feed.Url is { } url && section.Reading.FillsIn && !Uri.TryCreate(url.Reveal(), UriKind.Absolute, out _))
+        if (feed.Url is { } url && !LacksVariable(url) && !Uri.TryCreate(url.Reveal(), UriKind.Absolute, out _))
         {
             section.Error(Url, $"expected {Url.Reader.Expected}");
         }
@@ -119,9 +122,7 @@ internal sealed class ServiceFeedReader : SectionReader<ServiceFeed>
             section.Error(Headers, "the ids of a sample have 12 digits; use {id}, not {id32}");
         }
 
-        // A stored scenario has variables in place of its templates.
-        var isLeftOut = feed.Templates.Any(template => VariableReferences.In(template.Reveal()).Any(VariableReferences.IsOwn));
-        if (!isLeftOut && !feed.Templates.Any(InputIds.AreIn))
+        if (!feed.Templates.Any(template => InputIds.AreIn(template) || LacksVariable(template)))
         {
             section.Error(Value, "no part of an input has {id} or {uuid}, so it could not be found again; put one in");
         }

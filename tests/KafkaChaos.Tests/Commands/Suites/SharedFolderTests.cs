@@ -52,6 +52,17 @@ internal sealed class SharedFolderTests
         Assert.That(Report(), Is.EqualTo(("b", 0)));
     }
 
+    [Test]
+    public void Suite_ThatStartsWhileAnotherReplacesThePage_SetsNothingAside()
+    {
+        Folder.KeepNotStarted("red", shard: null);
+        File.Delete(Folder.Page);
+
+        Folder.KeepNotStarted("green", shard: null);
+
+        Assert.That(Directory.GetFiles(_runs).Select(Path.GetFileName), Is.EquivalentTo(["junit.xml", "suite.html"]));
+    }
+
     private (string Suites, int Failures) Report()
     {
         var root = XElement.Load(Folder.JUnit);

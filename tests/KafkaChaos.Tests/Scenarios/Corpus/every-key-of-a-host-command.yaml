@@ -5,7 +5,7 @@ service:
   host-command: [./mvnw, spring-boot:run]
   folder: .
   set-up: curl --fail localhost:8080/seed
-  input: { url: 'http://localhost:8080/orders' }
+  input: { url: 'http://localhost:8080/orders', value-file: order.json }
   output: log:shop
 steps:
   - { after: 5s, kill: { service: shop } }

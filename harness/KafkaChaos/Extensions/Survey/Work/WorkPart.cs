@@ -48,9 +48,6 @@ internal sealed record WorkPart(ConcurrentQueue<WorkAnswer> Answers, string Clie
         return "accepted";
     });
 
-    /// <summary>Asks until a change has reached the node that answers.</summary>
-    public bool Await(string request, string expected, Func<string> question) => Ask(request, () => Until(expected, question));
-
     /// <exception cref="TimeoutException">The answer never came.</exception>
     public string Until(string expected, Func<string> question)
     {

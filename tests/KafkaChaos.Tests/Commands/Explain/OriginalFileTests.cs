@@ -6,7 +6,7 @@ using KafkaChaos.Tests.Outages;
 using KafkaChaos.Tool.Explain;
 using NUnit.Framework;
 
-namespace KafkaChaos.Tests.Secrets;
+namespace KafkaChaos.Tests.Commands.Explaining;
 
 /// <summary><c>explain</c> takes what a stored scenario lacks from the file that has it.</summary>
 internal sealed class OriginalFileTests
@@ -63,5 +63,6 @@ internal sealed class OriginalFileTests
 
     private void AssertNamesTheVariable() => Assert.That(
         () => ExplainedRun.OpenAsync(_run, CancellationToken.None),
-        Throws.TypeOf<EnvironmentException>().With.Message.Contains("no variable KAFKACHAOS_SECRET_PLUGIN_MODE\n"));
+        Throws.TypeOf<EnvironmentException>().With.Message.Contains("no variable KAFKACHAOS_SECRET_PLUGIN_MODE\n")
+            .And.Message.Contains(Original));
 }
