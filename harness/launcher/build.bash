@@ -6,7 +6,7 @@ solution=KafkaChaos.sln
 # fingerprint <project folder or solution>: what its build is made of, by content, so that a checkout that only touches
 # files does not build again. The commit counts because it is the version.
 fingerprint() {
-  local folders=(harness offline/packages)
+  local folders=(harness)
   cd "$KAFKACHAOS_HOME" || return
   if [ "$1" = $solution ]; then
     folders+=(tests scenarios)
@@ -83,17 +83,9 @@ quiet_dotnet() {
 # Analyzers and NuGet's audit take time and serve only developers, so only a strict build has them. Reference
 # assemblies cost an eighth of the compiler's time, and pay only in later builds.
 compile() {
-  local options=(-c Release -v:m -p:ProduceReferenceAssembly=false) attempt=$state/log/without-stand-in.log
+  local options=(-c Release -v:m -p:ProduceReferenceAssembly=false)
   [ "${KAFKACHAOS_STRICT:-}" = true ] || options+=(-p:RunAnalyzers=false -p:NuGetAudit=false)
   cd "$KAFKACHAOS_HOME" || return
-  # Only the tests, and a registry without ZooKeeperNetEx, need its stand-in, which takes seconds to pack.
-  if [ "$1" != $solution ] && [ ! -d "$state/stand-in" ]; then
-    with_compiler quiet_dotnet build "$1" "${options[@]}" -p:PackStandIn=false >"$attempt" 2>&1 && return
-    if ! grep -q 'error NU110.*ZooKeeperNetEx' "$attempt"; then
-      cat "$attempt"
-      return 1
-    fi
-  fi
   with_compiler quiet_dotnet build "$1" "${options[@]}"
 }
 

@@ -58,7 +58,6 @@ run_tests() {
   tell_failed_pulls
   mkdir -p "$results"
   say "testing; the whole output goes to $results/*.log"
-  run_project KafkaChaos.StandInTests "$@"
   run_project KafkaChaos.Tests "$@"
   # Each fixture finds out what it lacks, so the runner's counts are true.
   if [ -n "$cluster" ] && [ -n "$engine$may_skip" ]; then

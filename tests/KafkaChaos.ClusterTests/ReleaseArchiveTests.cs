@@ -16,7 +16,7 @@ internal sealed class ReleaseArchiveTests : ClusterTest
     private const string BuildRelease = """
         runtime=linux-$(uname -m | sed 's/x86_64/x64/; s/aarch64/arm64/')
         git clone --quiet origin clone
-        clone/.ci/release release --runtime "$runtime" --stand-in-for-tests \
+        clone/.ci/release release --runtime "$runtime" \
           --tag v1.2 --repository https://github.com/example/kafkachaos
         (cd release && sha256sum --check SHA256SUMS)
         tar -xzf "release/kafkachaos-$runtime.tar.gz"
@@ -89,7 +89,7 @@ internal sealed class ReleaseArchiveTests : ClusterTest
     public Task Archive_ForMacOS_IsSignedAndCarriesTheBuildForLinux() => Bash.RunAsync(
         Runs,
         """
-        "$built/clone/.ci/release" release --runtime osx-arm64 --stand-in-for-tests
+        "$built/clone/.ci/release" release --runtime osx-arm64
         tar -xzf release/kafkachaos-osx-arm64.tar.gz
         cd kafkachaos/lib
         bytes() { od -An -v -tx1 "$@" | tr -d ' \n'; }
@@ -126,24 +126,5 @@ internal sealed class ReleaseArchiveTests : ClusterTest
             """;
 
         Assert.That(await Bash.RunAsync(Runs, Init, ("program", Program)), Does.Contain("uses: example/kafkachaos@v1.2"));
-    }
-
-    [Test]
-    public async Task Release_WhenOnlyTheStandInIsFound_IsRefused()
-    {
-        // No source has this version, so NuGet takes the stand-in on every machine.
-        const string WithStandIn = """
-            git clone --quiet "$built/origin" clone
-            sed -i '/ZooKeeperNetEx/s/Version="[^"]*"/Version="3.4.12.999"/' clone/Directory.Packages.props
-            git -C clone -c user.name=test -c user.email=test@example.com commit --quiet --all -m version
-            clone/.ci/release release
-            """;
-
-        var (code, output) = await Bash.TryAsync(Runs, WithStandIn, ("built", Built));
-        Directory.Delete(Path.Combine(Runs, "clone"), recursive: true);
-
-        Assert.That(code, Is.EqualTo(3), output);
-        Assert.That(output, Does.Contain("would contain its stand-in"));
-        Assert.That(Path.Combine(Runs, "release"), Does.Not.Exist);
     }
 }

@@ -1,4 +1,3 @@
-using System.Reflection;
 using System.Runtime.Versioning;
 using KafkaChaos.Tests;
 using NUnit.Framework;
@@ -14,12 +13,8 @@ internal sealed class StrangerTests : ClusterTest
     // The port is free, because the engine has a network namespace of its own.
     private const string Hub = "127.0.0.1:5000";
 
-    // The launcher builds the whole solution for any filter. These tests use the package or the images.
-    private static readonly string[] Tests =
-    [
-        "InstalledTool", "ZooKeeperPackage", "MigrationZnodes", "QuorumProbe", "ZnodePoll", "ZooKeeperSession",
-        "LaunchTests", "Producer_ZoneLosesPower",
-    ];
+    // The launcher builds the whole solution for any filter. These tests use the images.
+    private static readonly string[] Tests = ["LaunchTests", "Producer_ZoneLosesPower"];
 
     private static readonly string[] Mirror = ["--registry-mirror", $"http://{Hub}"];
 
@@ -95,8 +90,6 @@ internal sealed class StrangerTests : ClusterTest
         var log = Path.Combine(stranger.Clone, ".kafkachaos/test-results/KafkaChaos.ResilienceTests.log");
         Assert.That(await File.ReadAllTextAsync(log), Does.Contain("Passed Producer_ZoneLosesPower"));
 
-        var client = Path.Combine(stranger.Clone, "tests/KafkaChaos.Tests/bin/Release/net11.0/ZooKeeperNetEx.dll");
-        Assert.That(AssemblyName.GetAssemblyName(client).GetPublicKeyToken(), Is.Not.Empty);
         Assert.That(await SucceedsAsync(stranger, "git status --porcelain"), Is.Empty);
         var images = await SucceedsAsync(stranger, "docker image ls --format '{{.Repository}}'");
         Assert.That(

@@ -1,6 +1,5 @@
 using System.Runtime.InteropServices;
 using System.Runtime.Versioning;
-using System.Security.Cryptography;
 using KafkaChaos.Tests;
 using KafkaChaos.Tests.Packages;
 
@@ -16,28 +15,15 @@ internal sealed class StrangersMachine(string home, OwnEngine engine, OrdinaryUs
 
     public string Clone => Path.Combine(home, "kafkachaos");
 
-    /// <summary>Makes the clone, and a package source in which ZooKeeperNetEx has a strong name.</summary>
-    /// <remarks>
-    /// Unless this machine has the real package, that is the stand-in, signed with a throwaway key. It is restored
-    /// only into this user's own NUGET_PACKAGES, so it never takes the real one's place in another cache.
-    /// </remarks>
+    /// <summary>Makes the clone, and a package source with the packages that this machine has restored.</summary>
     public async Task PrepareAsync()
     {
         Directory.CreateDirectory(home);
         await SourceSnapshot.CreateAsync(Path.Combine(home, "origin"));
-        using var key = new RSACryptoServiceProvider(2048);
-        await File.WriteAllBytesAsync(Path.Combine(home, "key.snk"), key.ExportCspBlob(includePrivateParameters: true));
         await Bash.RunAsync(home, """
             git clone --quiet --depth 1 "file://$PWD/origin" kafkachaos
             mkdir -p feed .nuget/NuGet
-            find "$cache" -maxdepth 3 -name '*.nupkg' ! -name 'zookeepernetex.3.4.12.????*.nupkg' -exec cp -t feed {} +
-            if [ ! -e feed/zookeepernetex.3.4.12.4.nupkg ]; then
-              cp -R kafkachaos/offline/packages/ZooKeeperNetEx imitation
-              cp kafkachaos/Directory.Build.props imitation
-              NUGET_PACKAGES=$PWD/packages dotnet pack imitation --output feed --disable-build-servers \
-                -p:Revision=4 -p:SignAssembly=true -p:AssemblyOriginatorKeyFile="$PWD/key.snk" \
-                -p:RestoreAdditionalProjectSources= -p:RunAnalyzers=false
-            fi
+            find "$cache" -maxdepth 3 -name '*.nupkg' -exec cp -t feed {} +
             cat >.nuget/NuGet/NuGet.Config <<END
             <configuration><packageSources><clear /><add key="feed" value="$PWD/feed" /></packageSources></configuration>
             END

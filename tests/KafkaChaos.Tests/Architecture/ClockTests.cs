@@ -6,8 +6,6 @@ namespace KafkaChaos.Tests.Architecture;
 /// <summary>A busy machine must not fail the first tier.</summary>
 internal sealed class ClockTests
 {
-    private static readonly string[] Projects = ["KafkaChaos.Tests", "KafkaChaos.StandInTests"];
-
     [TestCase(@"Stopwatch\.(StartNew|GetElapsedTime)|\bMaxTime\(", "var watch = Stopwatch.StartNew();")]
     [TestCase(@"Now\)\.Within\(", "Is.EqualTo(DateTimeOffset.UtcNow).Within(Soon)")]
     [TestCase(@"After\([1-5]?\d_?\d{3}\b", "[CancelAfter(10_000)]")]
@@ -15,8 +13,7 @@ internal sealed class ClockTests
     public void Tests_WithoutASecondTier_MeasureNoTimeAndWaitAMinuteForAHang(string pattern, string example)
     {
         var found =
-            from project in Projects
-            from file in Directory.GetFiles(Path.Combine(Repository.Root, "tests", project), "*.cs", SearchOption.AllDirectories)
+            from file in Directory.GetFiles(Path.Combine(Repository.Root, "tests", "KafkaChaos.Tests"), "*.cs", SearchOption.AllDirectories)
             let lines = File.ReadAllLines(file)
             where Path.GetFileName(file) != "ClockTests.cs"
             where !lines.Any(line => line.Contains("SecondTier", StringComparison.Ordinal))

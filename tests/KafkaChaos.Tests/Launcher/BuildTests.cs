@@ -9,7 +9,6 @@ namespace KafkaChaos.Tests.Launcher;
 internal sealed class BuildTests
 {
     private const string Options = "-c Release -v:m -p:ProduceReferenceAssembly=false";
-    private const string NoStandIn = "-p:PackStandIn=false";
 
     private PlayedMachine _machine = null!;
 
@@ -27,9 +26,6 @@ internal sealed class BuildTests
         await File.WriteAllTextAsync(_machine.At("checkout/harness/New.cs"), "// new");
         await _machine.RunAsync("--help");
         Assert.That(Builds(), Is.EqualTo(2));
-        await File.WriteAllTextAsync(_machine.At("checkout/offline/packages/ZooKeeperNetEx/New.cs"), "// new");
-        await _machine.RunAsync("--help");
-        Assert.That(Builds(), Is.EqualTo(3));
     }
 
     [Test]
@@ -98,26 +94,7 @@ internal sealed class BuildTests
 
         Assert.That(
             _machine.Calls.Where(call => call.StartsWith("dotnet build ", StringComparison.Ordinal)),
-            Is.EqualTo([$"dotnet build harness/KafkaChaos.Tool {Options} -p:RunAnalyzers=false -p:NuGetAudit=false {NoStandIn}"]));
-    }
-
-    [Test]
-    public async Task Command_WhereTheRegistryLacksZooKeeperNetEx_BuildsAgainWithTheStandIn()
-    {
-        _machine.Builds($"""
-            if ! [ -e "$machine/asked" ]; then
-              : >"$machine/asked"
-              echo 'a.csproj : error NU1101: Unable to find package ZooKeeperNetEx.'
-              exit 1
-            fi
-            {await File.ReadAllTextAsync(_machine.At("dotnet-build"))}
-            """);
-
-        var ended = await _machine.RunAsync("list");
-
-        var builds = _machine.Calls.Where(call => call.StartsWith("dotnet build ", StringComparison.Ordinal));
-        Assert.That((ended.Code, ended.Output), Is.EqualTo((0, "the tool ran\n")), ended.Errors);
-        Assert.That(builds.Select(call => call.EndsWith(NoStandIn, StringComparison.Ordinal)), Is.EqualTo([true, false]));
+            Is.EqualTo([$"dotnet build harness/KafkaChaos.Tool {Options} -p:RunAnalyzers=false -p:NuGetAudit=false"]));
     }
 
     [Test]

@@ -26,7 +26,7 @@ internal sealed class PlayedMachine : IDisposable
         string[] folders =
         [
             "programs", "home", "run", "log",
-            "checkout/tests", "checkout/scenarios", "checkout/offline/packages/ZooKeeperNetEx", "checkout/harness/launcher",
+            "checkout/tests", "checkout/scenarios", "checkout/harness/launcher",
         ];
         foreach (var folder in folders)
         {
@@ -47,7 +47,6 @@ internal sealed class PlayedMachine : IDisposable
         Directory.CreateDirectory(At("checkout/scenarios"));
         File.Copy(Path.Combine(Repository.Root, Scenario), At("checkout", Scenario));
         File.WriteAllText(At("checkout/global.json"), """{ "sdk": { "version": "11.0.100" } }""");
-        File.WriteAllText(At("checkout/offline/packages/ZooKeeperNetEx/ZooKeeperNetEx.csproj"), "");
         Is("debian");
         HasCapabilities("000001ffffffffff");
         Plays("id", "case $1 in -u) echo 1000 ;; *) echo user ;; esac");

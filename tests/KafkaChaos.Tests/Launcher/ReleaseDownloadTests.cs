@@ -78,7 +78,7 @@ internal sealed class ReleaseDownloadTests
         var (code, output) = await NightlyAsync($"""
             printf %s '{Sdk}' >bin/dotnet
             export KAFKACHAOS_REF=0123456789012345678901234567890123456789 BUILDS=$PWD/builds
-            mkdir -p checkout/offline/packages; cp -R checkout second
+            cp -R checkout second
             PATH=$PWD/bin:$PATH bash checkout/.ci/nightly
             {change}
             rm -r checkout; mv second checkout

@@ -18,10 +18,6 @@ internal sealed class TestVerbTests
           shift
         done
         mkdir -p "$folder"
-        if [ "$file" = KafkaChaos.StandInTests.trx ]; then
-          echo '<Counters total="10" executed="10" passed="10" />' >"$folder/$file"
-          exit
-        fi
         case $file in KafkaChaos.Tests*) which=fast ;; *) which=cluster ;; esac
         echo "the runner's own words on $which tests"
         . "$machine/$which"
@@ -47,10 +43,10 @@ internal sealed class TestVerbTests
     [TearDown]
     public void RemoveMachine() => _machine.Dispose();
 
-    [TestCase(5, 5, 5, 0, "18 passed, 0 failed")]
-    [TestCase(5, 4, 4, 0, "17 passed, 0 failed, 1 skipped")]
-    [TestCase(5, 5, 3, 1, "16 passed, 2 failed")]
-    [TestCase(0, 0, 0, 1, "13 passed, 1 failed")]
+    [TestCase(5, 5, 5, 0, "8 passed, 0 failed")]
+    [TestCase(5, 4, 4, 0, "7 passed, 0 failed, 1 skipped")]
+    [TestCase(5, 5, 3, 1, "6 passed, 2 failed")]
+    [TestCase(0, 0, 0, 1, "3 passed, 1 failed")]
     public async Task The_last_line_is_the_sum_of_both_and_nothing_else(int total, int executed, int passed, int code, string last)
     {
         Counts("fast", total, executed, passed);
@@ -64,7 +60,7 @@ internal sealed class TestVerbTests
     {
         var ended = await _machine.RunAsync("test");
 
-        Assert.That(ended.Output, Is.EqualTo("18 passed, 0 failed\n"));
+        Assert.That(ended.Output, Is.EqualTo("8 passed, 0 failed\n"));
         Assert.That(ended.Errors, Does.Contain($"{Results}/*.log").And.Not.Contain("own words"));
         Assert.That(ended.Errors, Does.Contain("KafkaChaos.Tests: 5 tests done"));
         Assert.That(File.ReadAllText($"{Results}/KafkaChaos.Tests.log"), Does.Contain("own words on fast tests"));
@@ -83,7 +79,7 @@ internal sealed class TestVerbTests
             read -r <"$machine/hour"
             """);
 
-        // This clock stands still until the second project has written its log, and again after an hour.
+        // This clock stands still until the project has written its log, and again after an hour.
         File.Delete(_machine.At("programs/sleep"));
         _machine.Plays("sleep", """
             [ -e "$machine/slept" ] || read -r <"$machine/logged"
@@ -153,7 +149,7 @@ internal sealed class TestVerbTests
         await PlayedMachine.EndAsync(
             _machine.Start("env", ["KAFKACHAOS_TESTS_SHARD=1/9", _machine.At("checkout/kafkachaos"), "test", .. options]));
 
-        Assert.That(File.ReadAllLines(_machine.At("seen")), Is.EqualTo(Enumerable.Repeat(seen, 4)));
+        Assert.That(File.ReadAllLines(_machine.At("seen")), Is.EqualTo(Enumerable.Repeat(seen, 3)));
     }
 
     [TestCase("--shard", "2/4")]
@@ -203,7 +199,7 @@ internal sealed class TestVerbTests
             failed: Bad("fast <&lt;> *")
             failed: Bad("cluster <&lt;> *")
             The whole output is in {Results}.
-            12 passed, 2 failed, 2 skipped
+            2 passed, 2 failed, 2 skipped
 
             """));
     }
@@ -239,7 +235,7 @@ internal sealed class TestVerbTests
             failed: Short
                 1 < 2
             The whole output is in {Results}.
-            10 passed, 2 failed, 1 skipped
+            0 passed, 2 failed, 1 skipped
 
             """));
     }
@@ -249,7 +245,7 @@ internal sealed class TestVerbTests
     {
         File.Delete(_machine.At("engine"));
         var ended = await _machine.RunAsync("test", "--fast");
-        Assert.That((ended.Code, ended.Output), Is.EqualTo((0, "15 passed, 0 failed\n")), ended.Errors);
+        Assert.That((ended.Code, ended.Output), Is.EqualTo((0, "5 passed, 0 failed\n")), ended.Errors);
     }
 
     [Test]
@@ -271,7 +267,7 @@ internal sealed class TestVerbTests
                 C
             skipped 1: No image.
                 B
-            16 passed, 0 failed, 3 skipped
+            6 passed, 0 failed, 3 skipped
 
             """));
     }
@@ -295,7 +291,7 @@ internal sealed class TestVerbTests
     {
         File.Delete(_machine.At("engine"));
         var ended = await TestAsync(strict, options);
-        Assert.That((ended.Code, ended.Output), Is.EqualTo((1, "15 passed, 1 failed\n")), ended.Errors);
+        Assert.That((ended.Code, ended.Output), Is.EqualTo((1, "5 passed, 1 failed\n")), ended.Errors);
         Assert.That(ended.Errors, Does.Contain("no Docker engine answers").And.Contain("the real runs: not run"));
     }
 
@@ -315,7 +311,7 @@ internal sealed class TestVerbTests
     {
         _machine.Tests("exit 1");
         var ended = await _machine.RunAsync("test", "--fast");
-        Assert.That((ended.Code, ended.Output), Is.EqualTo((1, "0 passed, 2 failed\n")), ended.Errors);
+        Assert.That((ended.Code, ended.Output), Is.EqualTo((1, "0 passed, 1 failed\n")), ended.Errors);
     }
 
     [Test]
@@ -382,7 +378,7 @@ internal sealed class TestVerbTests
         _machine.Plays("apt-get", "touch \"$machine/browser\"");
         File.AppendAllText(_machine.At("fast"), """[ -e "$machine/browser" ] || passed=0""");
         var ended = await _machine.RunAsync("test", "--second-tier");
-        Assert.That(ended.Output, Is.EqualTo("18 passed, 0 failed\n"), ended.Errors);
+        Assert.That(ended.Output, Is.EqualTo("8 passed, 0 failed\n"), ended.Errors);
         Assert.That(_machine.Calls, Has.One.Match("^apt-get install .*--no-install-recommends chromium "));
     }
 
@@ -408,10 +404,10 @@ internal sealed class TestVerbTests
         Assert.That(_machine.Calls, Has.None.StartsWith("apt-get"));
     }
 
-    [TestCase("", "KafkaChaos.StandInTests KafkaChaos.Tests KafkaChaos.ResilienceTests")]
-    [TestCase("--second-tier", "KafkaChaos.StandInTests KafkaChaos.Tests KafkaChaos.ClusterTests")]
-    [TestCase("--all", "KafkaChaos.StandInTests KafkaChaos.Tests KafkaChaos.ResilienceTests KafkaChaos.ClusterTests")]
-    [TestCase("--filter=x", "KafkaChaos.StandInTests KafkaChaos.Tests KafkaChaos.ResilienceTests KafkaChaos.ClusterTests")]
+    [TestCase("", "KafkaChaos.Tests KafkaChaos.ResilienceTests")]
+    [TestCase("--second-tier", "KafkaChaos.Tests KafkaChaos.ClusterTests")]
+    [TestCase("--all", "KafkaChaos.Tests KafkaChaos.ResilienceTests KafkaChaos.ClusterTests")]
+    [TestCase("--filter=x", "KafkaChaos.Tests KafkaChaos.ResilienceTests KafkaChaos.ClusterTests")]
     public async Task Tier_ChosenByItsOption_RunsItsProjects(string option, string projects)
     {
         _machine.Tests(Runner.Replace("mkdir -p", "echo \"${file%.trx}\" >>\"$machine/ran\"; mkdir -p", StringComparison.Ordinal));
@@ -439,7 +435,7 @@ internal sealed class TestVerbTests
             repeated: one (host-overloaded)
             repeated: two (known-defect)
             repeated runs: 2
-            18 passed, 0 failed
+            8 passed, 0 failed
 
             """));
     }

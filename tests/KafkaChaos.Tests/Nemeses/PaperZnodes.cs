@@ -1,5 +1,5 @@
 using System.Text;
-using KafkaChaos.StandInTests;
+using KafkaChaos.Tests.Probing;
 
 namespace KafkaChaos.Tests.Nemeses;
 

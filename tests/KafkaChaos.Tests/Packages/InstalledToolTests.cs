@@ -34,7 +34,7 @@ public sealed class InstalledToolTests
     }
 
     [Test]
-    public void The_library_has_the_agent_in_it_and_the_stand_in_beside_it_where_it_was_built_with_that()
+    public void Library_AsAPackage_HasItsLayersAndTheAgentInIt()
     {
         string[] parts = ["", ".Core", ".Checking", ".Importing", ".Agent"];
         using var library = ZipFile.OpenRead(Directory.GetFiles(_tool.Packages, "KafkaChaos.?.*.nupkg").Single());
@@ -42,10 +42,6 @@ public sealed class InstalledToolTests
         Assert.That(library.Entries.Select(entry => entry.FullName), Is.SupersetOf(assemblies));
         using var reader = new StreamReader(library.GetEntry("KafkaChaos.nuspec")!.Open());
         Assert.That(reader.ReadToEnd(), Does.Contain("id=\"ZooKeeperNetEx\"").And.Not.Contain("id=\"KafkaChaos").And.Not.Contain("Spectre"));
-
-        var resolved = File.ReadAllText(Path.Combine(Repository.Root, "harness", "KafkaChaos", "obj", "project.assets.json"));
-        var standIn = !resolved.Contains("\"ZooKeeperNetEx/3.4.12.4\"", StringComparison.Ordinal);
-        Assert.That(Directory.GetFiles(_tool.Packages, "zookeepernetex.*").Length, Is.EqualTo(standIn ? 1 : 0));
     }
 
     [TestCase("KafkaChaos")]

@@ -1,4 +1,4 @@
-using System.Xml.Linq;
+using KafkaChaos.Clusters;
 using KafkaChaos.Probing;
 using KafkaChaos.Tests.Nemeses;
 using KafkaChaos.Tests.Probing;
@@ -7,25 +7,9 @@ using org.apache.zookeeper;
 
 namespace KafkaChaos.Tests.Packages;
 
-/// <summary>What must hold with the real ZooKeeperNetEx, even where only its stand-in can be restored.</summary>
+/// <summary>The rules for using ZooKeeperNetEx: no log file, and one request at a time.</summary>
 internal sealed class ZooKeeperPackageTests
 {
-    private const string StandIn = "ZooKeeperNetEx.csproj";
-
-    [Test]
-    public void Project_ThatReferencesTheStandIn_CannotGetThePackage()
-    {
-        var references = ((string[])["harness", "tests"])
-            .SelectMany(folder => Directory.GetDirectories(Path.Combine(Repository.Root, folder)))
-            .SelectMany(folder => Directory.GetFiles(folder, "*.csproj"))
-            .ToDictionary(project => Path.GetFileName(project), ReferencesOf);
-
-        var (name, own) = references.Single(project => project.Value.Contains(StandIn));
-
-        Assert.That(own, Has.No.Member("ZooKeeperNetEx").And.None.StartsWith("KafkaChaos"));
-        Assert.That(references.Values.SelectMany(others => others), Has.No.Member(name));
-    }
-
     [Test]
     public async Task Session_BeforeItsFirstRequest_TurnsTheLogFileOff()
     {
@@ -43,26 +27,25 @@ internal sealed class ZooKeeperPackageTests
         await serving;
     }
 
-    // With an older stand-in from NuGet's cache, no other test would notice requests that are sent side by side.
+    // All other tests rely on the fake server to notice this.
     [Test]
-    public async Task Client_WithManyRequestsInFlight_DropsItsConnectionUnlessItIsTheRealOne()
+    public async Task FakeServer_WithTwoRequestsInFlight_FailsTheTest()
     {
-        using var server = new FakeZooKeeper();
-        await using var session = new ZooKeeperSession(server.Address, TimeSpan.FromSeconds(20));
-        var sent = new TaskCompletionSource();
-        server.BeforeRead = (_, _) => sent.Task;
-
-        Task both = session.AskAsync(client =>
+        var server = new FakeZooKeeper();
+        server.BeforeRead = (path, connection) => Wait.UntilAsync(
+            "the second request",
+            FakeConnection.Patience,
+            _ => Task.FromResult(new Look(path == "/second" || connection.HasUnreadRequest, "only the first has come")),
+            CancellationToken.None);
+        await using (var session = new ZooKeeperSession(server.Address, FakeConnection.Patience))
         {
-            var answers = Task.WhenAll(client.existsAsync("/a"), client.existsAsync("/b"));
-            sent.SetResult();
-            return answers;
-        });
-        await both.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            Task both = session.AskAsync(client => Task.WhenAll(client.existsAsync("/first"), client.existsAsync("/second")));
 
-        // The real one has a strong name, and drops it only by chance.
-        var isReal = typeof(ZooKeeper).Assembly.GetName().GetPublicKeyToken() is { Length: > 0 };
-        Assert.That(isReal || both.Exception?.InnerException is KeeperException.ConnectionLossException);
+            // The client may drop its connection at the two answers.
+            await both.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+
+        Assert.That(server.Dispose, Throws.TypeOf<AssertionException>().With.Message.Contains("Two requests overlapped"));
     }
 
     [Test]
@@ -73,11 +56,4 @@ internal sealed class ZooKeeperPackageTests
 
         Assert.That(files.Select(Path.GetFileName), Is.EqualTo(["ZooKeeperClients.cs"]));
     }
-
-    private static List<string> ReferencesOf(string project) =>
-    [
-        .. XDocument.Load(project).Descendants()
-            .Where(element => element.Name.LocalName is "ProjectReference" or "PackageReference")
-            .Select(element => Path.GetFileName(element.Attribute("Include")!.Value)),
-    ];
 }

@@ -2,8 +2,6 @@ using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Sockets;
 using System.Text;
-using KafkaChaos.StandInTests;
-using org.apache.jute;
 
 namespace KafkaChaos.Tests.Probing;
 
@@ -74,6 +72,7 @@ internal sealed class FakeZooKeeper : IDisposable
     {
         _listener.Dispose();
         HangUp();
+        FakeConnection.AssertNoOverlap(Connections);
     }
 
     // Both loops end with the exception of a closed socket.

@@ -2,7 +2,7 @@ using System.Text;
 using KafkaChaos.Clusters;
 using KafkaChaos.Histories;
 using KafkaChaos.Probing;
-using KafkaChaos.StandInTests;
+using KafkaChaos.Tests.Probing;
 using KafkaChaos.Workloads;
 using NUnit.Framework;
 

@@ -1,7 +1,7 @@
 using System.Buffers.Binary;
 using System.Text;
 
-namespace org.apache.jute;
+namespace KafkaChaos.Tests.Probing;
 
 /// <summary>Reads the content of one frame (without its length). Throws <see cref="InvalidDataException"/> on a frame that is cut short.</summary>
 internal sealed class JuteReader(ReadOnlyMemory<byte> content)
@@ -26,19 +26,6 @@ internal sealed class JuteReader(ReadOnlyMemory<byte> content)
     {
         var length = ReadInt();
         return length < 0 ? null : Encoding.UTF8.GetString(Take(length, "a string"));
-    }
-
-    /// <summary>The items; a null vector reads as an empty one.</summary>
-    public List<T> ReadVector<T>(Func<JuteReader, T> readItem)
-    {
-        var count = ReadInt();
-        var items = new List<T>();
-        for (var i = 0; i < count; i++)
-        {
-            items.Add(readItem(this));
-        }
-
-        return items;
     }
 
     private ReadOnlySpan<byte> Take(int length, string what)

@@ -1,12 +1,14 @@
+using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Sockets;
 
-namespace KafkaChaos.StandInTests;
+namespace KafkaChaos.Tests.Probing;
 
 /// <summary>A loopback port that speaks as a test tells it to; not a ZooKeeper.</summary>
 internal sealed class FakeServer : IDisposable
 {
     private readonly TcpListener listener = new(IPAddress.Loopback, 0);
+    private readonly ConcurrentQueue<FakeConnection> connections = new();
 
     public FakeServer() => listener.Start();
 
@@ -16,8 +18,14 @@ internal sealed class FakeServer : IDisposable
     public async Task<FakeConnection> AcceptAsync()
     {
         var client = await listener.AcceptTcpClientAsync().WaitAsync(FakeConnection.Patience);
-        return await FakeConnection.OpenAsync(client);
+        var connection = await FakeConnection.OpenAsync(client);
+        connections.Enqueue(connection);
+        return connection;
     }
 
-    public void Dispose() => listener.Dispose();
+    public void Dispose()
+    {
+        listener.Dispose();
+        FakeConnection.AssertNoOverlap(connections);
+    }
 }

@@ -2,7 +2,7 @@ using System.Buffers;
 using System.Buffers.Binary;
 using System.Text;
 
-namespace org.apache.jute;
+namespace KafkaChaos.Tests.Probing;
 
 /// <summary>Writes one frame in ZooKeeper's encoding: big-endian numbers, lengths before buffers, strings and vectors, -1 for null.</summary>
 internal sealed class JuteWriter
@@ -34,15 +34,6 @@ internal sealed class JuteWriter
     }
 
     public void WriteString(string? value) => WriteBuffer(value is null ? null : Encoding.UTF8.GetBytes(value));
-
-    public void WriteVector<T>(IReadOnlyCollection<T> items, Action<JuteWriter, T> writeItem)
-    {
-        WriteInt(items.Count);
-        foreach (var item in items)
-        {
-            writeItem(this, item);
-        }
-    }
 
     /// <summary>The frame with its length before it.</summary>
     public byte[] ToFrame()
