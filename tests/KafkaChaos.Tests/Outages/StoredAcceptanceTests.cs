@@ -46,13 +46,16 @@ internal sealed class StoredAcceptanceTests
     [Test]
     public async Task AcceptedOutage_InASuite_IsToldAndFailsNoTestCase()
     {
+        const string Advice = "To allow just this outage";
         var run = await BothSitesAsync();
         var limits = run.Scenario.Expect with { UnavailableAtMost = TimeSpan.FromSeconds(25) };
 
         var night = await NightOfAsync(Accepting(run, limits, OfMain).Judge());
+        var unaccepted = await NightOfAsync(Accepting(run, limits with { UnavailableAtMost = null }).Judge());
 
         Assert.That(ExitCode.Of(night), Is.EqualTo(ExitCode.Passed));
-        Assert.That(GitHubReport.Summary(night), Does.Contain("outage of site main is accepted").And.Not.Contain("To fail on this"));
+        Assert.That(GitHubReport.Summary(unaccepted), Does.Contain(Advice));
+        Assert.That(GitHubReport.Summary(night), Does.Contain("outage of site main is accepted").And.Not.Contain(Advice));
         Assert.That(JUnitReport.Of(night), Does.Not.Contain("<failure").And.Not.Contain("<error").And.Contain("main is accepted"));
     }
 

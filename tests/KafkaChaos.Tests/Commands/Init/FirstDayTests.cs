@@ -55,6 +55,7 @@ public sealed class FirstDayTests
         using var atOnce = new TeamRepository().With(Files);
 
         var output = await repository.TypeAsync($"{Init} {Options}; kafkachaos init --accept");
+        Assert.That(output, Does.Contain("the gate will"));
         Assert.That(repository.TextOf(Suite), Does.Not.Contain("accepted"));
         Assert.That((await repository.TryAsync(TeamRepository.Gate)).Code, Is.EqualTo(1));
 
@@ -90,7 +91,7 @@ public sealed class FirstDayTests
 
         var line = Array.FindIndex(repository.TextOf(Workflow).Split('\n'), text => text.Contains(": zone", StringComparison.Ordinal));
         Assert.That(gate, Does.Match($"asks only about zones.*can't lose site {Building}.*change zone to site"));
-        Assert.That(init, Does.Contain($"Change zone to site in {Workflow}:{line + 1}.").And.Not.Contain("the gate will"));
+        Assert.That(init, Does.Contain($"Change zone to site in {Workflow}:{line + 1}.").And.Contain("a gate for sites will"));
         Assert.That(init, Does.Contain("change each lose-power-of-each-zone-in-turn to lose-power-of-each-site-in-turn"));
     }
 
