@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# ./kafkachaos test: the tests without containers, then the cluster tests on real ones. What it prints is in
+# ./kafkachaos test: the tests without containers, then the cluster tests on real ones. The closing sum is in
 # test-report.bash. Sourced by ../../kafkachaos.
 
 test_help() {
@@ -20,7 +20,7 @@ Options:
   -?, -h, --help          Show help and usage information
 
 The last line is the sum, such as "812 passed, 0 failed". Skipped and failed tests are named above it.
-The tests' whole output is in .kafkachaos/test-results. The exit code is 0 if no test failed.
+The TRX files in .kafkachaos/test-results have each test's output. The exit code is 0 if no test failed.
 --second-tier and --all need root on Debian or Ubuntu, and a checkout that every user can read.
 KAFKACHAOS_TESTS_AT_ONCE says how many cluster tests run at a time: 2 if it is not set.
 KAFKACHAOS_TESTS_SEED takes the place of the new seed of --all, to repeat a failure.
@@ -45,19 +45,18 @@ run_tests() {
   # The test projects choose their tests by these.
   export KAFKACHAOS_TESTS=$tier KAFKACHAOS_TESTS_SHARD=$shard
   if [ $tier = first ] && [ "${KAFKACHAOS_STRICT:-}" != true ]; then may_skip=true; fi
+  rm -rf "$results"
   find_dotnet # Docker is not installed for who cannot build
   if [ -n "$cluster" ] && { engine_answers || get_engine; }; then
     engine=yes
     [ -n "$filtered" ] || start_default_images
   fi
   [ $tier = first ] || install_second_tier_tools
-  rm -rf "$results"
   build $solution
   [ $tier = first ] || precompile
   await_background_jobs
   tell_failed_pulls
   mkdir -p "$results"
-  say "testing; the whole output goes to $results/*.log"
   run_project KafkaChaos.Tests "$@"
   # Each fixture finds out what it lacks, so the runner's counts are true.
   if [ -n "$cluster" ] && [ -n "$engine$may_skip" ]; then
@@ -147,30 +146,27 @@ has_browser() {
   [ -n "${KAFKACHAOS_BROWSER:-}" ] || command -v google-chrome google-chrome-stable chromium chromium-browser >/dev/null
 }
 
-# test_project <name> <arguments of dotnet test>...: to be attended, which also ends the reports of its progress.
+# test_project <name> <arguments of dotnet test>...: to be attended.
 test_project() {
   local name=$1
   shift
-  report_progress "$name" &
   cd "$KAFKACHAOS_HOME" || return
-  into "$results/$name.log" quiet_dotnet test "tests/$name/$name.csproj" --no-build -c Release \
-    --results-directory "$results" --logger "trx;LogFileName=$name.trx" --logger 'console;verbosity=normal' "$@"
+  # The terminal logger would hide the console logger. One project has no attachments to merge.
+  export MSBUILDTERMINALLOGGER=off VSTEST_DISABLE_ARTIFACTS_POSTPROCESSING=1
+  quiet_dotnet test "tests/$name/$name.csproj" --no-build -c Release \
+    --results-directory "$results" --logger "trx;LogFileName=$name.trx" --logger 'console;verbosity=minimal' "$@"
 }
 
 # run_project <name> <arguments of dotnet test>...
 run_project() {
-  local name=$1 code=0 before=$failed start=$SECONDS total
-  unfinished=$name
+  local name=$1 code=0 before=$failed total
   attended test_project "$@" || code=$?
-  unfinished=
   if ! read_counts "$results/$name.trx"; then
     if [ -n "$filtered$shard" ] && [ $code = 0 ]; then return; fi # nothing matched
-    count_crash "$name" "its runner left no result (exit code $code)"
+    count_failure "$name: its runner left no result (exit code $code)"
   elif [ $code != 0 ] && [ "$failed" = "$before" ]; then
-    count_crash "$name" "its runner ended with exit code $code and told of no failed test"
-  elif [ "$total" != 0 ]; then
-    say_progress "$name" "$total" $((failed - before)) "in $((SECONDS - start)) s"
-  elif [ -z "$filtered$shard" ]; then
-    count_crash "$name" 'not one test ran'
+    count_failure "$name: its runner ended with exit code $code and told of no failed test"
+  elif [ "$total" = 0 ] && [ -z "$filtered$shard" ]; then
+    count_failure "$name: not one test ran"
   fi
 }

@@ -15,6 +15,8 @@ internal sealed class LimitedMachineTests : ClusterTest
     private const string DockersDefaultCapabilities = "-all,+chown,+dac_override,+fowner,+fsetid,+kill,+setgid,+setuid,"
         + "+setpcap,+net_bind_service,+net_raw,+sys_chroot,+mknod,+audit_write,+setfcap";
 
+    private string Results => Path.Combine(Runs, "kafkachaos/.kafkachaos/test-results/KafkaChaos.ResilienceTests.trx");
+
     // The clone gets this build, because the stranger's run tests building.
     [SetUp]
     public async Task CloneAsync()
@@ -51,9 +53,8 @@ internal sealed class LimitedMachineTests : ClusterTest
         Assert.That(run, Does.Match(@"\nKafka did not run.*\nTo get it, .*KAFKACHAOS_DIST\.$"));
 
         var tests = await TypeAsync(machine, RealRuns, 0);
-        var log = Path.Combine(Runs, "kafkachaos/.kafkachaos/test-results/KafkaChaos.ResilienceTests.log");
-        Assert.That(await File.ReadAllTextAsync(log), Does.Contain("ZooKeeper 3.8.0 of Debian ran in its place"));
-        Assert.That(tests, Does.Contain("\nskipped 2: There is no image for Kafka 3.9.2."));
+        Assert.That(await File.ReadAllTextAsync(Results), Does.Contain("ZooKeeper 3.8.0 of Debian ran in its place"));
+        Assert.That(await File.ReadAllTextAsync(Results), Does.Contain("There is no image for Kafka 3.9.2."));
         Assert.That(tests, Does.EndWith("\n4 passed, 0 failed, 2 skipped\n"));
     }
 
@@ -69,9 +70,8 @@ internal sealed class LimitedMachineTests : ClusterTest
 
         Assert.That(await TypeAsync(machine, "./kafkachaos run", 3), Does.Contain("--privileged").And.Contain(Plan));
         await TypeAsync(machine, Plan, 0);
-        Assert.That(
-            await TypeAsync(machine, RealRuns, 0),
-            Does.Contain("\nskipped 5: No Docker engine answers.").And.EndWith("\n1 passed, 0 failed, 5 skipped\n"));
+        Assert.That(await TypeAsync(machine, RealRuns, 0), Does.EndWith("\n1 passed, 0 failed, 5 skipped\n"));
+        Assert.That(await File.ReadAllTextAsync(Results), Does.Contain("No Docker engine answers."));
 
         // A team runs its copy of the suite without our launcher.
         Assert.That(
@@ -102,8 +102,7 @@ internal sealed class LimitedMachineTests : ClusterTest
         var clone = Path.Combine(Runs, "kafkachaos");
         var (code, output) = await OnceMore.IfInDoubtAsync(() => Command.TryAsync("", clone, "env", arguments), expected);
 
-        // Without the bars, the launcher's progress would take an inner runner's results for those of our own tests.
-        var transcript = $"$ {line}\n{output}".ReplaceLineEndings("\n| ");
+        var transcript = $"$ {line}\n{output}";
         await TestContext.Out.WriteLineAsync(transcript);
         Assert.That(code, Is.EqualTo(expected), transcript);
         return output;

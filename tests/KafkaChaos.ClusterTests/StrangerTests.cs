@@ -87,8 +87,8 @@ internal sealed class StrangerTests : ClusterTest
         var options = wholeTier ? "" : $"--filter '{filter}'";
         var tests = await SucceedsAsync(stranger, $"./kafkachaos test {options}");
         Assert.That(tests.Split('\n'), Has.Length.AtMost(50), tests);
-        var log = Path.Combine(stranger.Clone, ".kafkachaos/test-results/KafkaChaos.ResilienceTests.log");
-        Assert.That(await File.ReadAllTextAsync(log), Does.Contain("Passed Producer_ZoneLosesPower"));
+        var results = Path.Combine(stranger.Clone, ".kafkachaos/test-results/KafkaChaos.ResilienceTests.trx");
+        Assert.That(await File.ReadAllTextAsync(results), Does.Match("Producer_ZoneLosesPower.* outcome=\"Passed\""));
 
         Assert.That(await SucceedsAsync(stranger, "git status --porcelain"), Is.Empty);
         var images = await SucceedsAsync(stranger, "docker image ls --format '{{.Repository}}'");

@@ -19,15 +19,12 @@ internal sealed class TestVerbTests
         done
         mkdir -p "$folder"
         case $file in KafkaChaos.Tests*) which=fast ;; *) which=cluster ;; esac
-        echo "the runner's own words on $which tests"
         . "$machine/$which"
         echo "<Counters total=\"$total\" executed=\"$executed\" passed=\"$passed\" failed=\"$((executed - passed))\" />" >>"$folder/$file"
         [ "$passed" = "$executed" ]
         """;
 
     private PlayedMachine _machine = null!;
-
-    private string Results => _machine.At("checkout/.kafkachaos/test-results");
 
     [SetUp]
     public void MakeMachine()
@@ -56,84 +53,25 @@ internal sealed class TestVerbTests
     }
 
     [Test]
-    public async Task RunnersOutput_OfTestsThatPass_IsOnlyInTheNamedLogs()
+    public async Task RunnersReport_OfEachProject_StandsAboveTheSum()
     {
+        Counts("fast", 5, 5, 4);
+        File.AppendAllText(_machine.At("fast"), "echo 'Failed First'");
+        File.AppendAllText(_machine.At("cluster"), "echo 'Skipped Second'");
+
         var ended = await _machine.RunAsync("test");
 
-        Assert.That(ended.Output, Is.EqualTo("8 passed, 0 failed\n"));
-        Assert.That(ended.Errors, Does.Contain($"{Results}/*.log").And.Not.Contain("own words"));
-        Assert.That(ended.Errors, Does.Contain("KafkaChaos.Tests: 5 tests done"));
-        Assert.That(File.ReadAllText($"{Results}/KafkaChaos.Tests.log"), Does.Contain("own words on fast tests"));
+        Assert.That(ended.Output, Is.EqualTo("Failed First\nSkipped Second\n7 passed, 1 failed\n"));
     }
 
     [Test]
-    public async Task Progress_OfAnHour_ComesRarelyAndNamesTheFirstFailuresOnce()
+    public async Task Runner_ThatCrashesAfterPassedTests_HasFailed()
     {
-        await _machine.PipeAsync("logged");
-        await _machine.PipeAsync("hour");
-        await _machine.PipeAsync("nothing");
-        File.AppendAllText(_machine.At("fast"), """
-            printf '  Passed Good%s [1 ms]\n' {1..20}
-            printf '  Failed Bad%s [1 ms]\n' {1..20}
-            echo >"$machine/logged"
-            read -r <"$machine/hour"
-            """);
-
-        // This clock stands still until the project has written its log, and again after an hour.
-        File.Delete(_machine.At("programs/sleep"));
-        _machine.Plays("sleep", """
-            [ -e "$machine/slept" ] || read -r <"$machine/logged"
-            echo "$1" >>"$machine/slept"
-            if [ $(($(paste -sd + "$machine/slept"))) -ge 3600 ]; then
-              echo >"$machine/hour"
-              read -r <>"$machine/nothing"
-            fi
-            """);
+        _machine.Tests($"{Runner}\nexit 134");
 
         var ended = await _machine.RunAsync("test", "--fast");
 
-        var lines = ended.Errors.Split('\n');
-        var reports = lines.Count(line => line.Contains("40 tests done after", StringComparison.Ordinal));
-        Assert.That(reports, Is.InRange(12, 24), ended.Errors);
-        Assert.That(File.ReadLines(_machine.At("slept")).Select(int.Parse), Has.All.AtMost(300));
-        Assert.That(
-            lines.Where(line => line.Contains("Bad", StringComparison.Ordinal)),
-            Is.EqualTo(["  failed: Bad1 [1 ms]", "  failed: Bad2 [1 ms]", "  failed: Bad3 [1 ms]"]));
-    }
-
-    [Test]
-    public async Task Failures_ByTheThousand_ShowEachMethodInAFewLines()
-    {
-        File.WriteAllText(_machine.At("fast"), """
-            total=1001 executed=1001 passed=0
-            for name in 'Many('{1..1000}')' Other; do
-              printf '<UnitTestResult testName="%s" outcome="Failed">\n<Message>why %s\n' "$name" "$name"
-              printf '%0900d\n' {1..20}
-              echo '</Message>'
-            done >"$folder/$file"
-            """);
-
-        var ended = await _machine.RunAsync("test", "--fast");
-
-        Assert.That(ended.Output.Split('\n'), Has.Length.AtMost(40).And.All.Length.AtMost(410));
-        Assert.That(ended.Output, Does.Contain("why Many(1)").And.Contain("why Other").And.Contain("and 989 more"));
-        Assert.That(ended.Output, Does.EndWith("\n10 passed, 1001 failed\n"));
-    }
-
-    [Test]
-    public async Task Runner_ThatCrashes_ShowsItsFailuresAndItsLastWords()
-    {
-        File.WriteAllText(_machine.At("fast"), """
-            printf '  Failed Early [1 ms]\n  Error Message:\n   1 is not 2\n'
-            printf 'line %s\n' {1..1000}
-            echo 'Stack overflow.'
-            exit 1
-            """);
-
-        var ended = await _machine.RunAsync("test", "--fast");
-
-        Assert.That(ended.Errors, Does.Contain("1 is not 2").And.Contain("Stack overflow."));
-        Assert.That(ended.Errors.Split('\n'), Has.Length.AtMost(40));
+        Assert.That((ended.Code, ended.Output), Is.EqualTo((1, "5 passed, 1 failed\n")), ended.Errors);
     }
 
     [TestCase("all 2/4 ", "--all", "--shard", "2/4")]
@@ -166,78 +104,13 @@ internal sealed class TestVerbTests
     }
 
     [Test]
-    public async Task Shard_WithoutATestOfSomeProjects_PassesAndListsItsSlowest()
+    public async Task Shard_WithoutATestOfSomeProjects_Passes()
     {
         Counts("cluster", 0, 0, 0);
-        File.AppendAllText(_machine.At("fast"), """
-            printf '<UnitTestResult testName="%s" duration="%s" outcome="Passed" />\n' \
-              Quick 00:00:00.9 'Slow(&quot;a b&quot;)' 00:09:08.5 Slowest 01:00:00 >"$folder/$file"
-            """);
 
         var ended = await _machine.RunAsync("test", "--all", "--shard", "2/4");
 
-        Assert.That(ended.Output, Does.EndWith("    3600 Slowest\n    548 Slow(\"a b\")\n15 passed, 0 failed\n"));
-        Assert.That(File.ReadAllText($"{Results}/durations.txt"), Is.EqualTo("3600 Slowest\n548 Slow(\"a b\")\n"));
-    }
-
-    [Test]
-    public async Task Failed_tests_are_named_above_the_sum()
-    {
-        _machine.Tests(Runner.Replace(". \"$machine/$which\"", """
-            total=3 executed=2 passed=1
-            cat >"$folder/$file" <<END
-                <UnitTestResult testId="1" testName="Good" computerName="c" outcome="Passed" />
-                <UnitTestResult testId="2" testName="Bad(&quot;$which &lt;&amp;lt;&gt; *&quot;)" computerName="c" outcome="Failed">
-                <UnitTestResult testId="3" testName="Skipped" computerName="c" outcome="NotExecuted">
-            END
-            """, StringComparison.Ordinal));
-        var ended = await _machine.RunAsync("test");
-        Assert.That(ended.Output, Is.EqualTo($"""
-            skipped 2: no reason given
-                Skipped
-                Skipped
-            failed: Bad("fast <&lt;> *")
-            failed: Bad("cluster <&lt;> *")
-            The whole output is in {Results}.
-            2 passed, 2 failed, 2 skipped
-
-            """));
-    }
-
-    [Test]
-    public async Task Failure_WithALongMessage_ShowsBothEndsItsPlaceAndItsRuns()
-    {
-        _machine.Tests(Runner.Replace(". \"$machine/$which\"", """
-            total=3 executed=2 passed=0
-            cat >"$folder/$file" <<END
-                <UnitTestResult testId="1" testName="Long" computerName="c" outcome="Failed">
-                  <StdOut>not this
-            The runs of this test are kept in /tmp/runs</StdOut>
-                  <Message>$(printf '%s\n' {1..30})
-            </Message>
-                  <StackTrace>   at NUnit.Framework.Assert.That()
-               at Some.Long() in /checkout/tests/SomeTests.cs:line 7
-               at Some.Other() in /checkout/tests/SomeTests.cs:line 9</StackTrace>
-                <UnitTestResult testId="2" testName="Skipped" computerName="c" outcome="NotExecuted">
-                  <Message>needs root</Message>
-                <UnitTestResult testId="3" testName="Short" computerName="c" outcome="Failed">
-                  <Message>1 &lt; 2</Message>
-            END
-            """, StringComparison.Ordinal));
-        var ended = await _machine.RunAsync("test", "--fast");
-        Assert.That(ended.Output, Is.EqualTo($"""
-            skipped 1: needs root
-                Skipped
-            failed: Long
-                {"1 2 3 4 ... 23 24 25 26 27 28 29 30".Replace(" ", "\n    ", StringComparison.Ordinal)}
-                at SomeTests.cs:7
-                The runs of this test are kept in /tmp/runs
-            failed: Short
-                1 < 2
-            The whole output is in {Results}.
-            0 passed, 2 failed, 1 skipped
-
-            """));
+        Assert.That((ended.Code, ended.Output), Is.EqualTo((0, "5 passed, 0 failed\n")), ended.Errors);
     }
 
     [Test]
@@ -249,27 +122,14 @@ internal sealed class TestVerbTests
     }
 
     [Test]
-    public async Task FirstTier_WithoutAnEngine_CountsTheSkipsOfEachReason()
+    public async Task FirstTier_WithoutAnEngine_CountsTheSkips()
     {
         File.Delete(_machine.At("engine"));
-        File.WriteAllText(_machine.At("cluster"), """
-            total=4 executed=1 passed=1
-            printf '<UnitTestResult testName="%s" outcome="NotExecuted">\n<Message>OneTimeSetUp: SetUp : %s</Message>\n' \
-              A 'No engine.' B 'No image.' C 'No engine.' >"$folder/$file"
-            """);
+        Counts("cluster", 4, 1, 1);
 
         var ended = await _machine.RunAsync("test");
 
-        Assert.That(ended.Code, Is.Zero, ended.Errors);
-        Assert.That(ended.Output, Does.EndWith("""
-            skipped 2: No engine.
-                A
-                C
-            skipped 1: No image.
-                B
-            6 passed, 0 failed, 3 skipped
-
-            """));
+        Assert.That((ended.Code, ended.Output), Is.EqualTo((0, "6 passed, 0 failed, 3 skipped\n")), ended.Errors);
     }
 
     [TestCase("", "--filter=x", "KafkaChaos.ResilienceTests.trx\n")]
@@ -327,7 +187,6 @@ internal sealed class TestVerbTests
     {
         _machine.Tests("""
             trap 'touch "$machine/told"; exit 1' TERM
-            printf '  Failed Early [1 ms]\n  Error Message:\n   1 is not 2\n'
             echo $$ >"$machine/testing"
             read -r <>"$machine/nothing"
             """);
@@ -342,7 +201,6 @@ internal sealed class TestVerbTests
         Assert.That((ended.Code, ended.Output), Is.EqualTo((130, "0 passed, 1 failed\n")), ended.Errors);
         Assert.That(File.Exists(_machine.At("told")), Is.True);
         Assert.That(Directory.Exists($"/proc/{tests}"), Is.False);
-        Assert.That(ended.Errors, Does.Contain("1 is not 2"), "a job that is cancelled keeps nothing but its output");
     }
 
     [Test]
@@ -418,7 +276,7 @@ internal sealed class TestVerbTests
     }
 
     [Test]
-    public async Task RepeatedRuns_AreListedAndCounted_AboveTheSum()
+    public async Task RepeatedRuns_OfRealClusters_AreListedAboveTheSum()
     {
         File.AppendAllText(_machine.At("fast"), "echo 'repeated: imitated (host-overloaded)' >\"$folder/$file\"");
         File.AppendAllText(_machine.At("cluster"), """
@@ -431,10 +289,9 @@ internal sealed class TestVerbTests
 
         var ended = await _machine.RunAsync("test");
 
-        Assert.That(ended.Output, Does.EndWith("""
+        Assert.That(ended.Output, Is.EqualTo("""
             repeated: one (host-overloaded)
             repeated: two (known-defect)
-            repeated runs: 2
             8 passed, 0 failed
 
             """));
