@@ -11,14 +11,17 @@ internal static class CondaPrograms
     public static async Task<string> FindAsync(string name, string[] programs, string[] packages)
     {
         var path = Environment.GetEnvironmentVariable("PATH") ?? "";
-        if (programs.All(program => Has(path, program)))
-        {
-            return path;
-        }
+        return programs.All(program => Has(path, program)) ? path : await InstallAsync(name, programs, packages);
+    }
 
+    /// <summary>Takes conda-forge's, whatever PATH has.</summary>
+    /// <returns>What PATH has to be.</returns>
+    public static async Task<string> InstallAsync(string name, string[] programs, string[] packages)
+    {
         var folder = Path.Combine(ToolProcess.Home, ".kafkachaos", name);
-        path = $"{Path.Combine(folder, "bin")}:{path}";
-        if (!programs.All(program => Has(path, program)))
+        var installed = Path.Combine(folder, "bin");
+        var path = $"{installed}:{Environment.GetEnvironmentVariable("PATH")}";
+        if (!programs.All(program => Has(installed, program)))
         {
             var installer = Installers.FirstOrDefault(program => Has(path, program));
             var remedy = $"Install {string.Join(", ", programs)}, or one of {string.Join(", ", Installers)} to get them.";

@@ -1,8 +1,5 @@
 using System.Buffers.Binary;
 using System.IO.Compression;
-using System.Security.Cryptography;
-using CliWrap;
-using CliWrap.Buffered;
 using KafkaChaos.Clusters;
 using KafkaChaos.Model;
 using KafkaChaos.Workloads;
@@ -15,25 +12,6 @@ internal sealed class JavaDriverTests
 {
     private const int Java8 = 52;
     private const string Release = "3.9.2";
-
-    private static string Folder => Path.Combine(Repository.Root, "harness", "KafkaChaos", "Java");
-
-    // Compilers differ in their output, so the file names its sources instead.
-    [Test]
-    public async Task CompiledClasses_AreOfTheCurrentSources()
-    {
-        var sources = Directory.GetFiles(Folder, "*.java").Order(StringComparer.Ordinal).ToList();
-        var compiled = Path.Combine(Folder, "classes.base64");
-        var hash = Convert.ToHexStringLower(SHA256.HashData([.. sources.SelectMany(File.ReadAllBytes)]));
-        var header = $"# A jar of the sources in this folder, which have the SHA-256 {hash}";
-        if (Renewal.IsWanted && File.ReadLines(compiled).First() != header)
-        {
-            var text = Convert.ToBase64String(await CompileAsync(sources), Base64FormattingOptions.InsertLineBreaks);
-            await File.WriteAllTextAsync(compiled, $"{header}\n{text.ReplaceLineEndings("\n")}\n");
-        }
-
-        Assert.That(File.ReadLines(compiled).First(), Is.EqualTo(header), Renewal.Advice(nameof(JavaDriverTests), compiled));
-    }
 
     [Test]
     public void Launch_OfATransactionalProducer_HasAClassForJava8()
@@ -59,24 +37,5 @@ internal sealed class JavaDriverTests
         var image = isBuilt ? NodeImage.Built(NodeKind.Kafka, Release) : NodeImage.Official(NodeKind.Kafka, Release);
 
         Assert.That(image.WithClassesIn("/own").ClassPath, Is.EqualTo((string[])["-cp", "/opt/kafka/libs/*:/own"]));
-    }
-
-    private static async Task<byte[]> CompileAsync(List<string> sources)
-    {
-        var jars = Distributions.Of(Repository.Root).Find(NodeKind.Kafka, Release);
-        Assert.That(jars, Is.Not.Null, $"Set {Distributions.Variable} to a folder with kafka-{Release}/libs.");
-        var folder = Directory.CreateTempSubdirectory("kafkachaos-driver-");
-        try
-        {
-            await Cli.Wrap("javac").WithArguments(["--release", "8", "-cp", $"{jars}/*", "-d", folder.FullName, .. sources])
-                .ExecuteBufferedAsync();
-            using var jar = new MemoryStream();
-            await ZipFile.CreateFromDirectoryAsync(folder.FullName, jar);
-            return jar.ToArray();
-        }
-        finally
-        {
-            folder.Delete(recursive: true);
-        }
     }
 }

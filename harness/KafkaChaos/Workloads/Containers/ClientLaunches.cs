@@ -14,10 +14,10 @@ internal static class ClientLaunches
 
     private const string TaskFile = $"{Folder}/client.json";
     private const string PythonReports = "reports.py";
+    private const string OwnJar = "kafkachaos.jar";
 
-    /// <summary>The programs in the folder <c>Java</c>, compiled. The file's first line names their sources.</summary>
-    public static JavaArchive OwnClasses =>
-        field ??= new($"{Folder}/kafkachaos.jar", Convert.FromBase64String(Driver("classes.base64").Split('\n', 2)[1]));
+    /// <summary>The programs in the folder <c>Java</c>, compiled.</summary>
+    public static JavaArchive OwnClasses => field ??= new($"{Folder}/{OwnJar}", ReadOwnJar());
 
     public static ClientLaunch Of(ClientTask task)
     {
@@ -53,9 +53,19 @@ internal static class ClientLaunches
 
     private static string Driver(string name)
     {
-        using var text = new StreamReader(typeof(ClientLaunches).Assembly.GetManifestResourceStream($"drivers/{name}")!);
+        using var text = new StreamReader(OpenResource(name));
         return text.ReadToEnd();
     }
+
+    private static byte[] ReadOwnJar()
+    {
+        using var jar = OpenResource(OwnJar);
+        var content = new byte[jar.Length];
+        jar.ReadExactly(content);
+        return content;
+    }
+
+    private static Stream OpenResource(string name) => typeof(ClientLaunches).Assembly.GetManifestResourceStream($"drivers/{name}")!;
 
     private static ClientLaunch Launch(ClientTask task, IReadOnlyList<string> command, Dictionary<string, string> files) =>
         new(task.Client, task.Program, command, ImmutableDictionary<string, string>.Empty, files);
