@@ -42,19 +42,19 @@ runs:
         program=$(bash "$GITHUB_ACTION_PATH/.ci/get-release")
         printf 'program=%s\nref=%s\n' "$program" "${KAFKACHAOS_REF:-}" >>"$GITHUB_OUTPUT"
     - if: steps.release.outputs.program == ''
-      uses: actions/setup-dotnet@v5
+      uses: actions/setup-dotnet@v6
       with:
         dotnet-version: 11.0.x
     - id: tool
       if: steps.release.outputs.program == ''
-      uses: actions/cache/restore@v5
+      uses: actions/cache/restore@v6
       with:
         path: .kafkachaos-tool
         key: kafkachaos-action-${{ steps.release.outputs.ref }}
     # Old releases of Kafka have no image, and Apache's server throttles those who download them every night.
     - id: downloads
       if: inputs.merge != 'true' && inputs.must-survive == ''
-      uses: actions/cache/restore@v5
+      uses: actions/cache/restore@v6
       with:
         path: .kafkachaos-downloads
         key: kafkachaos-downloads
@@ -72,14 +72,14 @@ runs:
         KAFKACHAOS_RUNS: ${{ inputs.runs }}
       run: KAFKACHAOS_PIPELINE="$GITHUB_RUN_ID" exec bash "$GITHUB_ACTION_PATH/.ci/nightly"
     - if: always() && steps.tool.outputs.cache-hit != 'true' && hashFiles('.kafkachaos-tool/*') != ''
-      uses: actions/cache/save@v5
+      uses: actions/cache/save@v6
       with:
         path: .kafkachaos-tool
         key: kafkachaos-action-${{ steps.release.outputs.ref }}
     - if: >-
         always() && hashFiles('.kafkachaos-downloads/*.sha512') != '' &&
         !endsWith(steps.downloads.outputs.cache-matched-key, hashFiles('.kafkachaos-downloads/*.sha512'))
-      uses: actions/cache/save@v5
+      uses: actions/cache/save@v6
       with:
         path: .kafkachaos-downloads
         key: kafkachaos-downloads-${{ hashFiles('.kafkachaos-downloads/*.sha512') }}

@@ -14,10 +14,10 @@ jobs:
       matrix:
         shard: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18]
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-dotnet@v5
+      - uses: actions/setup-dotnet@v6
         with:
           global-json-file: global.json
       # These tests need root, and run the tool as another user, who must be able to read the checkout.
@@ -26,7 +26,7 @@ jobs:
           sudo env "PATH=$PATH" CI=true /opt/kafkachaos/kafkachaos test --all --shard "$SHARD" </dev/null
         env:
           SHARD: ${{ matrix.shard }}/${{ strategy.job-total }}
-      - uses: actions/upload-artifact@v6
+      - uses: actions/upload-artifact@v7
         if: always()
         with:
           name: test-results-${{ matrix.shard }}

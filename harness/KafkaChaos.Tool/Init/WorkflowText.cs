@@ -11,7 +11,7 @@ internal sealed record WorkflowText(string Suite, Uri? Repository, string? Revis
     private const string DownloadsHash = "hashFiles('.kafkachaos-downloads/*.sha512')";
 
     private const string SetupStep = """
-        - uses: actions/setup-dotnet@v5 # Only needed if the revision has no released archive.
+        - uses: actions/setup-dotnet@v6 # Only needed if the revision has no released archive.
           with: { dotnet-version: 11.0.x }
         """;
 
@@ -33,7 +33,7 @@ internal sealed record WorkflowText(string Suite, Uri? Repository, string? Revis
             runs-on: ubuntu-24.04
             timeout-minutes: 120
             steps:
-              - uses: actions/checkout@v5
+              - uses: actions/checkout@v7
               - name: Replace earlier results # A runner may keep its workspace, and any step may fail.
                 if: always()
                 run: |
@@ -43,13 +43,13 @@ internal sealed record WorkflowText(string Suite, Uri? Repository, string? Revis
                     <testcase classname="suite" name="run"><error type="not started"/></testcase>
                   </testsuite></testsuites>' >runs/junit.xml
               # The cache carries the results of earlier nights, which runs/suite.html shows.
-              - uses: actions/cache/restore@v5
+              - uses: actions/cache/restore@v6
                 with: { path: runs/suite.json, key: nights, restore-keys: nights- }
               {{{(ActionStep(moreInputs: "") ?? FetchSteps()).ReplaceLineEndings("\n      ")}}}
-              - uses: actions/cache/save@v5
+              - uses: actions/cache/save@v6
                 if: always()
                 with: { path: runs/suite.json, key: "nights-${{ github.run_id }}-${{ github.run_attempt }}" }
-              - uses: actions/upload-artifact@v6
+              - uses: actions/upload-artifact@v7
                 if: always()
                 with: { name: kafkachaos, path: runs, overwrite: true }
 
@@ -82,7 +82,7 @@ internal sealed record WorkflowText(string Suite, Uri? Repository, string? Revis
                 runs-on: ubuntu-24.04
                 timeout-minutes: 20
                 steps:
-                  - uses: actions/checkout@v5
+                  - uses: actions/checkout@v7
                   {{steps.ReplaceLineEndings("\n      ")}}
 
             """;
@@ -133,10 +133,10 @@ internal sealed record WorkflowText(string Suite, Uri? Repository, string? Revis
     private string FetchSteps() => $$$"""
         {{{SetupStep}}}
         - id: downloads # Old releases of Kafka have no image, and are downloaded from Apache.
-          uses: actions/cache/restore@v5
+          uses: actions/cache/restore@v6
           with: { path: .kafkachaos-downloads, key: kafkachaos-downloads, restore-keys: kafkachaos-downloads- }
         {{{ScriptStep("Run the suite", "KAFKACHAOS_OPTIONS: --repeat-inconclusive 1")}}}
-        - uses: actions/cache/save@v5
+        - uses: actions/cache/save@v6
           if: >-
             always() && {{{DownloadsHash}}} != '' &&
             !endsWith(steps.downloads.outputs.cache-matched-key, {{{DownloadsHash}}})
@@ -147,7 +147,7 @@ internal sealed record WorkflowText(string Suite, Uri? Repository, string? Revis
 
     private string ScriptStep(string name, string variable) => $$$"""
         - id: tool # Without a released archive, the tool is built once.
-          uses: actions/cache/restore@v5
+          uses: actions/cache/restore@v6
           with: { path: {{{ToolCache}}}, key: {{{ToolKey}}} }
         - name: {{{name}}}
           env:
@@ -159,7 +159,7 @@ internal sealed record WorkflowText(string Suite, Uri? Repository, string? Revis
             git -C "$tool" fetch --quiet --depth 1 -- "${KAFKACHAOS_REPOSITORY:?}" "${KAFKACHAOS_REF:?}"
             git -C "$tool" checkout --quiet FETCH_HEAD
             exec bash "$tool/.ci/nightly"
-        - uses: actions/cache/save@v5
+        - uses: actions/cache/save@v6
           if: always() && steps.tool.outputs.cache-hit != 'true' && hashFiles('{{{ToolCache}}}/*') != ''
           with: { path: {{{ToolCache}}}, key: {{{ToolKey}}} }
         """;
