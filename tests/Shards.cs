@@ -8,7 +8,7 @@ using static KafkaChaos.Tests.TestTree;
 
 namespace KafkaChaos.Tests;
 
-/// <summary>Keeps only the tests of the shard that <c>./kafkachaos test --all --shard</c> names.</summary>
+/// <summary>Keeps only the tests of the shard that <c>./kafkachaos test --shard</c> names.</summary>
 /// <remarks>
 /// Each test project sorts its own tests by name, and cuts that list into shards. The tests of other shards are removed
 /// before the runner sees them, so they don't count as skipped, and a filter chooses among the rest.
@@ -64,6 +64,12 @@ internal sealed class ShardsAttribute : NUnitAttribute, IApplyToTest
 
     private static decimal SecondsOf(ITest test, ITest project, Dictionary<string, decimal> known)
     {
+        // The second tier ignores the tests that only --all runs.
+        if (Lineage(test).Any(step => step.RunState == RunState.Ignored))
+        {
+            return 0;
+        }
+
         string?[] names = [test.Name, test.MethodName, test.TypeInfo?.Name, Path.GetFileNameWithoutExtension(project.Name)];
         var seconds = names.OfType<string>().FirstOrDefault(known.ContainsKey) is { } name ? known[name] : 1;
 

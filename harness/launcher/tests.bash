@@ -9,13 +9,13 @@ Description:
   A run whose Docker engine or image can't be had is skipped. With --all, and in .ci/run, it fails.
 
 Usage:
-  kafkachaos test [--fast | --second-tier | --all [--shard <number/count>]] [<arguments of dotnet test>]
+  kafkachaos test [--fast | --second-tier | --all] [--shard <number/count>] [<arguments of dotnet test>]
 
 Options:
   --fast                  Leave out the real runs.
   --second-tier           What CI runs next: most faults, the pages in a browser, a new user's first run, and more.
   --all                   Both tiers, every scenario, the commands of the manual, and new random seeds. It takes hours.
-  --shard <number/count>  Run one of several even parts of --all, such as 2/18. --filter then chooses within that part.
+  --shard <number/count>  Run one of several even parts of --second-tier or --all, such as 2/18.
   --filter <expression>   Only some tests, of either tier, such as FullyQualifiedName~Planning.
   -?, -h, --help          Show help and usage information
 
@@ -96,8 +96,8 @@ read_test_options() {
     esac
     shift
   done
-  if [ -n "$shard" ] && [ $tier != all ]; then
-    problem '--shard runs a part of --all' "do:       ./kafkachaos test --all --shard $shard"
+  if [ -n "$shard" ] && [ $tier = first ]; then
+    problem '--shard runs a part of --second-tier or --all' "do:       ./kafkachaos test --all --shard $shard"
     exit 64
   fi
 }

@@ -11,8 +11,9 @@ internal sealed class TestShardTests
 
     private static IEnumerable<string> Projects =>
         Directory.GetDirectories(Path.Combine(Repository.Root, "tests"), "*Tests")
-            .Select(folder => Path.GetFileName(folder))
-            // Listing its own tests three times takes minutes, and only --all has shards.
+            .SelectMany(folder => Directory.GetFiles(folder, "*.csproj"))
+            .Select(project => Path.GetFileNameWithoutExtension(project))
+            // Listing its own tests three times takes minutes, so only --all does it.
             .Where(project => RandomCases.AreAll || project != "KafkaChaos.Tests");
 
     // Each shard is listed by a process of its own, as it is run. So a test whose name changes would show here.
@@ -69,6 +70,33 @@ internal sealed class TestShardTests
         var shards = ((YamlSequenceNode)matrix.Single().Value).Select(shard => $"{shard}").ToList();
 
         Assert.That(shards, Is.EqualTo(Enumerable.Range(1, shards.Count).Select(number => $"{number}")));
+    }
+
+    [Test]
+    public void Workflow_OfCi_HasTheFirstTierAndEachShardOfTheSecond()
+    {
+        var workflow = new YamlStream();
+        workflow.Load(new StringReader(File.ReadAllText(Path.Combine(Repository.Root, ".github/workflows/ci.yml"))));
+
+        var jobs = (YamlSequenceNode)workflow.Documents[0].RootNode["jobs"]["test"]["strategy"]["matrix"]["include"];
+
+        var count = jobs.Children.Count - 1;
+        var shards = Enumerable.Range(1, count).Select(number => $"--second-tier --shard {number}/{count}");
+        Assert.That(jobs.Select(job => $"{job["options"]}"), Is.EqualTo(shards.Prepend("")));
+    }
+
+    [Test]
+    public void Shards_WithIgnoredTests_AreEvenInThoseThatRun()
+    {
+        var project = new TestSuite("Project.dll");
+        var ignored = Fixture<FakeClass>("Ignored", 8, isReversed: false);
+        new IgnoreAttribute("only with --all").ApplyToTest(ignored);
+        project.Add(ignored);
+        project.Add(Fixture<FakeClass>("Own", 4, isReversed: false));
+
+        ShardsAttribute.Keep(project, 2, 2, Minutes);
+
+        Assert.That(TestTree.CasesOf(project).Select(test => test.Name), Is.EqualTo(["Own(2)", "Own(3)"]));
     }
 
     private static List<string> Shard(int number, int count, string durations, bool isReversed = false)

@@ -77,6 +77,7 @@ internal sealed class TestVerbTests
     [TestCase("all 2/4 ", "--all", "--shard", "2/4")]
     [TestCase("all 12/12 --filter x", "--shard=12/12", "--filter", "x", "--all")]
     [TestCase("all  ", "--all")]
+    [TestCase("second 1/3 ", "--second-tier", "--shard", "1/3")]
     public async Task Shard_OnlyOfTheOption_ReachesEveryProject(string seen, params string[] options)
     {
         _machine.Tests($$"""
@@ -87,7 +88,8 @@ internal sealed class TestVerbTests
         await PlayedMachine.EndAsync(
             _machine.Start("env", ["KAFKACHAOS_TESTS_SHARD=1/9", _machine.At("checkout/kafkachaos"), "test", .. options]));
 
-        Assert.That(File.ReadAllLines(_machine.At("seen")), Is.EqualTo(Enumerable.Repeat(seen, 3)));
+        var projects = options.Contains("--all") ? 3 : 2;
+        Assert.That(File.ReadAllLines(_machine.At("seen")), Is.EqualTo(Enumerable.Repeat(seen, projects)));
     }
 
     [TestCase("--shard", "2/4")]
@@ -95,7 +97,7 @@ internal sealed class TestVerbTests
     [TestCase("--all", "--shard", "0/4")]
     [TestCase("--all", "--shard", "5/4")]
     [TestCase("--all", "--shard=2")]
-    public async Task Shard_WrongOrWithoutAll_IsRefusedBeforeTheBuild(params string[] options)
+    public async Task Shard_WrongOrOfTheFirstTier_IsRefusedBeforeTheBuild(params string[] options)
     {
         var ended = await _machine.RunAsync(["test", .. options]);
 
