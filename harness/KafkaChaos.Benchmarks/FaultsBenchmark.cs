@@ -1,4 +1,3 @@
-using CliWrap;
 using KafkaChaos.Tool;
 using System.Diagnostics;
 using Docker.DotNet.Models;
@@ -35,8 +34,8 @@ internal static class FaultsBenchmark
             var path = ControlGroups.PathOf(ControlGroups.ParentOf(run, "site", "zone", engine.SystemdDriver), engine.SystemdDriver);
             var means = new (string Name, Kill Kill)[]
             {
-                ("docker kill, one after another", async (ids, cancelled) => { foreach (var id in ids) { await DockerAsync(["kill", id], cancelled); } return null; }),
-                ("docker kill, all names at once", async (ids, cancelled) => { await DockerAsync(["kill", .. ids], cancelled); return null; }),
+                ("docker kill, one after another", async (ids, cancelled) => { foreach (var id in ids) { await PlainStart.DockerAsync(["kill", id], cancelled); } return null; }),
+                ("docker kill, all names at once", async (ids, cancelled) => { await PlainStart.DockerAsync(["kill", .. ids], cancelled); return null; }),
                 ("parallel API calls", async (ids, cancelled) => { await Task.WhenAll(ids.Select(id => engine.Client.Containers.KillContainerAsync(id, new ContainerKillParameters { Signal = "KILL" }, cancelled))); return null; }),
                 ("the agent", async (ids, cancelled) => await agent.DoAsync(new AgentRequest.Kill([path], [.. ids.Select(id => ControlGroups.OfContainer(path, id, engine.SystemdDriver))]), cancelled)),
             };
@@ -111,9 +110,6 @@ internal static class FaultsBenchmark
 
         return times;
     }
-
-    private static async Task DockerAsync(IReadOnlyList<string> arguments, CancellationToken token) =>
-        await Cli.Wrap("docker").WithArguments(arguments).ExecuteAsync(token);
 
     private static void Show(IEnumerable<string> names, IReadOnlyList<List<Sample>> seen, int rounds)
     {

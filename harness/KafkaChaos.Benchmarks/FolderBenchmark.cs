@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using System.Globalization;
-using CliWrap;
 using KafkaChaos.Importing;
 using KafkaChaos.Runs;
 
@@ -82,10 +81,14 @@ internal static class FolderBenchmark
     private static bool Time(string folder, string command)
     {
         var watch = Stopwatch.StartNew();
-        var tool = Cli.Wrap("dotnet").WithArguments([typeof(Tool.CommandTree).Assembly.Location, .. command.Split(' ')])
-            .WithWorkingDirectory(folder).WithValidation(CommandResultValidation.None)
-            .WithStandardErrorPipe(PipeTarget.ToDelegate(Console.Error.WriteLine))
-            .ExecuteAsync().GetAwaiter().GetResult();
+        string[] arguments = [typeof(Tool.CommandTree).Assembly.Location, .. command.Split(' ')];
+        using var nowhere = File.OpenNullHandle();
+        var tool = Process.Run(new ProcessStartInfo("dotnet", arguments)
+        {
+            WorkingDirectory = folder,
+            StandardInputHandle = nowhere,
+            StandardOutputHandle = nowhere,
+        });
         Console.Out.WriteLine(string.Create(
             CultureInfo.InvariantCulture, $"{command.Split(' ')[0]}: {watch.Elapsed.TotalSeconds:0.0} s; goal: 3 s"));
         return tool.ExitCode == ExitCode.Passed;

@@ -1,5 +1,3 @@
-using CliWrap;
-using CliWrap.Buffered;
 using KafkaChaos.Clusters;
 using KafkaChaos.Model;
 
@@ -50,11 +48,10 @@ internal static class PlainStart
         return new Cluster(run, launched, topology, nodes, clients: "");
     }
 
-    private static async Task<string> DockerAsync(IReadOnlyList<string> arguments, CancellationToken token)
+    internal static async Task<string> DockerAsync(IReadOnlyList<string> arguments, CancellationToken token)
     {
-        var docker = await Cli.Wrap("docker").WithArguments(arguments).WithValidation(CommandResultValidation.None)
-            .ExecuteBufferedAsync(token);
-        return docker.ExitCode == 0 ? docker.StandardOutput.Trim() : throw new EnvironmentException(
+        var docker = await ChildProcess.RunAsync("docker", arguments, token);
+        return docker.ExitStatus.ExitCode == 0 ? docker.StandardOutput.Trim() : throw new EnvironmentException(
             "The docker command failed.", $"docker {string.Join(' ', arguments)}", docker.StandardError, "exit code 0", "the baseline needs the docker command line beside the engine");
     }
 }

@@ -1,6 +1,4 @@
 using System.Diagnostics;
-using CliWrap;
-using CliWrap.Buffered;
 using Confluent.Kafka;
 using KafkaChaos.Clusters;
 using KafkaChaos.Extensions.Monitoring;
@@ -62,10 +60,9 @@ internal static class ServiceBenchmark
             "--", .. program.SkipLast(1), typeof(ServiceBenchmark).Assembly.Location, RelayCommand, bootstrap,
         ];
         var began = Stopwatch.GetTimestamp();
-        var tool = await Cli.Wrap(words[0]).WithArguments(words[1..]).WithValidation(CommandResultValidation.None)
-            .ExecuteBufferedAsync(cancellationToken);
+        var tool = await ChildProcess.RunAsync(words[0], words[1..], cancellationToken);
         var took = Stopwatch.GetElapsedTime(began);
-        if (tool.ExitCode != ExitCode.Passed)
+        if (tool.ExitStatus.ExitCode != ExitCode.Passed)
         {
             throw new EnvironmentException(
                 "The run didn't pass.", runs.FullName, tool.StandardError + tool.StandardOutput, "exit code 0", "see what it said");

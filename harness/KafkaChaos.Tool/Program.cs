@@ -13,12 +13,6 @@ if (args is [FenceKeeper.Argument, var run, var subnet, var image])
     return await FenceKeeper.RunAsync(new(run, subnet, image));
 }
 
-if (args is [OwnSession.Argument, _, ..])
-{
-    return await OwnSession.RunAsync(args[1..]);
-}
-
-OwnSession.Substitute = () => Home.SessionStarter;
 return args is [LinkedToolContainer.Argument, .. var linked] && ToolImage.IsThis
     ? await LinkedProgram.InvokeAsync(() => Guarded.InvokeAsync(new CommandTree(), linked))
     : await Guarded.InvokeAsync(new CommandTree(), args);

@@ -1,6 +1,5 @@
 using System.ComponentModel;
-using System.Text;
-using CliWrap;
+using KafkaChaos.Model;
 using NUnit.Framework;
 
 namespace KafkaChaos.ClusterTests;
@@ -8,6 +7,9 @@ namespace KafkaChaos.ClusterTests;
 /// <summary>A program of this machine, run to its end.</summary>
 internal static class Command
 {
+    // A daemon that a killed program has left behind may hold its output open.
+    private static readonly TimeSpan LastWords = TimeSpan.FromSeconds(10);
+
     /// <summary>A program that waits in vain must fail its test, and not hold up the whole shard.</summary>
     /// <remarks>The longest, a whole rehearsal, takes more than half of this.</remarks>
     public static TimeSpan Limit { get; } = TimeSpan.FromHours(1);
@@ -19,23 +21,24 @@ internal static class Command
     /// <returns>Its exit code, and what it printed on either stream; 127, as a shell says, where there is no such program.</returns>
     public static async Task<(int Code, string Output)> TryAsync(string input, string folder, string program, params string[] arguments)
     {
-        var (output, errors) = (new StringBuilder(), new StringBuilder());
-        using var limit = new CancellationTokenSource(Limit);
         try
         {
-            var ended = await Cli.Wrap(program)
-                .WithArguments(arguments)
-                .WithWorkingDirectory(folder)
-                .WithStandardInputPipe(PipeSource.FromString(input))
-                .WithStandardOutputPipe(PipeTarget.ToStringBuilder(output))
-                .WithStandardErrorPipe(PipeTarget.ToStringBuilder(errors))
-                .WithValidation(CommandResultValidation.None)
-                .ExecuteAsync(limit.Token);
-            return (ended.ExitCode, $"{output}{errors}");
-        }
-        catch (OperationCanceledException)
-        {
-            throw new TimeoutException($"{program} {string.Join(' ', arguments)} did not end within {Limit}.\n{output}{errors}");
+            using var process = ChildProcess.Start(new(program, arguments) { WorkingDirectory = folder }, input);
+            var reading = process.ReadAllTextAsync();
+            try
+            {
+                await Task.WhenAll(reading, process.WaitForExitAsync()).WaitAsync(Limit);
+            }
+            catch (TimeoutException)
+            {
+                process.Kill(entireProcessTree: true);
+                await ((Task)reading).WaitAsync(LastWords).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+                var printed = reading.IsCompletedSuccessfully ? $"{await reading}" : "";
+                throw new TimeoutException($"{program} {string.Join(' ', arguments)} did not end within {Limit}.\n{printed}");
+            }
+
+            var (output, errors) = await reading;
+            return (process.ExitCode, output + errors);
         }
         catch (Win32Exception missing)
         {

@@ -1,6 +1,5 @@
+using System.Diagnostics;
 using System.Globalization;
-using CliWrap;
-using CliWrap.Buffered;
 using KafkaChaos.Clusters;
 using KafkaChaos.Model;
 using KafkaChaos.Tests.Packages;
@@ -92,16 +91,19 @@ internal sealed class PackedProject(string folder)
     public async Task<string> ShellAsync(string line)
     {
         // No variable leads back to the checkout, only to the distributions beside it.
-        var ended = await Cli.Wrap("bash").WithArguments(["-c", line])
-            .WithWorkingDirectory(folder)
-            .WithValidation(CommandResultValidation.None)
-            .WithEnvironmentVariables(variables => variables
-                .Set("KAFKACHAOS_HOME", null)
-                .Set("KAFKACHAOS_TESTS", null)
-                .Set("MSBUILDDISABLENODEREUSE", "1")
-                .Set(Distributions.Variable, Distributions.Of(ToolProcess.Home).Folder))
-            .ExecuteBufferedAsync();
-        Assert.That(ended.ExitCode, Is.Zero, $"{line}\n{ended.StandardOutput}{ended.StandardError}");
+        var start = new ProcessStartInfo("bash", ["-c", line])
+        {
+            WorkingDirectory = folder,
+            Environment =
+            {
+                ["KAFKACHAOS_HOME"] = null,
+                ["KAFKACHAOS_TESTS"] = null,
+                ["MSBUILDDISABLENODEREUSE"] = "1",
+                [Distributions.Variable] = Distributions.Of(ToolProcess.Home).Folder,
+            },
+        };
+        var ended = await ChildProcess.RunAsync(start, "", CancellationToken.None);
+        Assert.That(ended.ExitStatus.ExitCode, Is.Zero, $"{line}\n{ended.StandardOutput}{ended.StandardError}");
         return ended.StandardOutput + ended.StandardError;
     }
 }

@@ -1,5 +1,5 @@
-using System.Text;
-using CliWrap;
+using System.Diagnostics;
+using KafkaChaos.Model;
 using KafkaChaos.Tests;
 
 namespace KafkaChaos.Mutation;
@@ -14,18 +14,12 @@ internal static class Checkout
     /// <returns>The standard output.</returns>
     public static async Task<string> RunAsync(string program, string[] arguments, CancellationToken cancellationToken)
     {
-        var output = new StringBuilder();
-        var errors = new StringBuilder();
-        var result = await Cli.Wrap(program)
-            .WithArguments(arguments)
-            .WithWorkingDirectory(Root)
-            .WithValidation(CommandResultValidation.None)
-            .WithStandardOutputPipe(PipeTarget.ToStringBuilder(output))
-            .WithStandardErrorPipe(PipeTarget.ToStringBuilder(errors))
-            .ExecuteAsync(cancellationToken);
-        return result.IsSuccess
-            ? output.ToString()
-            : throw new MutationException($"{program} {string.Join(' ', arguments)} failed:\n{output}{errors}".Trim());
+        var start = new ProcessStartInfo(program, arguments) { WorkingDirectory = Root };
+        var ended = await ChildProcess.RunAsync(start, "", cancellationToken);
+        var printed = ended.StandardOutput + ended.StandardError;
+        return ended.ExitStatus.ExitCode == 0
+            ? ended.StandardOutput
+            : throw new MutationException($"{program} {string.Join(' ', arguments)} failed:\n{printed}".Trim());
     }
 
     /// <summary>Builds as the launcher does, so that neither has to compile again what the other built.</summary>

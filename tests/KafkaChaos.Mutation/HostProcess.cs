@@ -1,6 +1,6 @@
+using System.Diagnostics;
 using System.IO.Pipes;
 using System.Text.Json;
-using CliWrap;
 
 namespace KafkaChaos.Mutation;
 
@@ -60,7 +60,7 @@ internal sealed class HostProcess(string folder) : IAsyncDisposable
         var pipeName = $"kafkachaos-mutants-{Guid.NewGuid():N}";
         var pipe = new NamedPipeServerStream(pipeName, PipeDirection.InOut, 1, default, PipeOptions.Asynchronous);
         var kill = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        var exit = Start(pipeName, kill.Token);
+        var exit = RunHostAsync(pipeName, kill.Token);
         var answers = new StreamReader(pipe);
         await Task.WhenAny(exit, pipe.WaitForConnectionAsync(cancellationToken));
         var tests = pipe.IsConnected ? await answers.ReadLineAsync(cancellationToken) : null;
@@ -77,23 +77,33 @@ internal sealed class HostProcess(string folder) : IAsyncDisposable
     private string Log => Path.Combine(folder, $"host-{GetHashCode()}.log");
 
     // The host runs with the tests' own packages and settings. A mutant that allocates without end fails at 4 GiB.
-    private Task<CommandResult> Start(string pipeName, CancellationToken kill) => Cli.Wrap("dotnet")
-        .WithArguments(
+    private async Task RunHostAsync(string pipeName, CancellationToken kill)
+    {
+        string[] arguments =
         [
             "exec", "--depsfile", $"{TestHost.Tests}.deps.json", "--runtimeconfig", $"{TestHost.Tests}.runtimeconfig.json",
             Path.GetFileName(typeof(TestHost).Assembly.Location), TestHost.Argument, pipeName,
-        ])
-        .WithWorkingDirectory(folder)
-        .WithEnvironmentVariables(variables => variables
-            .Set("KAFKACHAOS_HOME", Checkout.Root)
-            .Set("KAFKACHAOS_TESTS", "first")
-            .Set("KAFKACHAOS_RENEW", null)
-            .Set("DOTNET_GCgen0size", "0x4000000")
-            .Set("DOTNET_GCHeapHardLimit", "0x100000000"))
-        .WithStandardErrorPipe(PipeTarget.ToFile(Log))
-        .WithValidation(CommandResultValidation.None)
-        .ExecuteAsync(kill)
-        .Task;
+        ];
+        using var nowhere = File.OpenNullHandle();
+        using var log = File.OpenHandle(Log, FileMode.Create, FileAccess.Write);
+        using var host = Process.Start(new ProcessStartInfo("dotnet", arguments)
+        {
+            WorkingDirectory = folder,
+            StandardInputHandle = nowhere,
+            StandardOutputHandle = nowhere,
+            StandardErrorHandle = log,
+            Environment =
+            {
+                ["KAFKACHAOS_HOME"] = Checkout.Root,
+                ["KAFKACHAOS_TESTS"] = "first",
+                ["KAFKACHAOS_RENEW"] = null,
+                ["DOTNET_GCgen0size"] = "0x4000000",
+                ["DOTNET_GCHeapHardLimit"] = "0x100000000",
+            },
+        })!;
+        await using var killing = kill.Register(() => host.Kill(entireProcessTree: true));
+        await host.WaitForExitAsync(CancellationToken.None);
+    }
 
     private sealed record Connection(
         string[] Tests, StreamWriter Requests, StreamReader Answers, CancellationTokenSource Kill, Task Exit);

@@ -1,5 +1,5 @@
-using CliWrap;
-using CliWrap.Buffered;
+using System.Diagnostics;
+using KafkaChaos.Model;
 using NUnit.Framework;
 
 namespace KafkaChaos.Tests;
@@ -11,12 +11,14 @@ internal static class Bash
     public static async Task<(int Code, string Output)> TryAsync(
         string folder, string script, params (string Name, string Value)[] variables)
     {
-        var ended = await Cli.Wrap("bash").WithArguments(["-eo", "pipefail", "-c", script])
-            .WithWorkingDirectory(folder)
-            .WithEnvironmentVariables(variables.ToDictionary(pair => pair.Name, string? (pair) => pair.Value))
-            .WithValidation(CommandResultValidation.None)
-            .ExecuteBufferedAsync();
-        return (ended.ExitCode, ended.StandardOutput + ended.StandardError);
+        var start = new ProcessStartInfo("bash", ["-eo", "pipefail", "-c", script]) { WorkingDirectory = folder };
+        foreach (var (name, value) in variables)
+        {
+            start.Environment[name] = value;
+        }
+
+        var ended = await ChildProcess.RunAsync(start, "", CancellationToken.None);
+        return (ended.ExitStatus.ExitCode, ended.StandardOutput + ended.StandardError);
     }
 
     /// <summary>The same for a script that must succeed.</summary>

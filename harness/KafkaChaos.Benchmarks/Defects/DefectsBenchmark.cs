@@ -1,5 +1,4 @@
-using CliWrap;
-using CliWrap.Buffered;
+using System.Diagnostics;
 using Docker.DotNet.Models;
 using KafkaChaos.Checking;
 using KafkaChaos.Clusters;
@@ -79,11 +78,10 @@ internal static class DefectsBenchmark
         var folder = sound.Archive is null ? sound.ClassPath[^1][..^"/*".Length] : ofBuilt;
         var name = ImageOf(release);
         var script = Path.Combine(Home.Files, "harness/KafkaChaos.Benchmarks/Defects/build");
-        var built = await Cli.Wrap("bash").WithArguments([script, software, sound.Reference, folder, name])
-            .WithEnvironmentVariables(variables => variables.Set(engine.Endpoint.Variable.Name, engine.Endpoint.Variable.Value))
-            .WithValidation(CommandResultValidation.None)
-            .ExecuteBufferedAsync(token);
-        return built.IsSuccess ? name : throw new EnvironmentException(
+        var start = new ProcessStartInfo("bash", [script, software, sound.Reference, folder, name]);
+        start.Environment[engine.Endpoint.Variable.Name] = engine.Endpoint.Variable.Value;
+        var built = await ChildProcess.RunAsync(start, "", token);
+        return built.ExitStatus.ExitCode == 0 ? name : throw new EnvironmentException(
             $"The defects can't be planted in {release}.",
             script,
             built.StandardError.Trim(),

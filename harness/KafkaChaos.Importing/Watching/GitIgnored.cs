@@ -1,6 +1,6 @@
 using System.ComponentModel;
-using CliWrap;
-using CliWrap.Buffered;
+using System.Diagnostics;
+using KafkaChaos.Model;
 
 namespace KafkaChaos.Importing;
 
@@ -17,12 +17,11 @@ internal static class GitIgnored
             return [];
         }
 
-        var git = Cli.Wrap("git").WithArguments(["-C", root, "-c", "core.fsmonitor=false", "check-ignore", "-z", "--stdin"])
-            .WithStandardInputPipe(PipeSource.FromString(string.Join('\0', paths)))
-            .WithValidation(CommandResultValidation.None);
+        var git = new ProcessStartInfo("git", ["-C", root, "-c", "core.fsmonitor=false", "check-ignore", "-z", "--stdin"]);
         try
         {
-            return [.. git.ExecuteBufferedAsync().GetAwaiter().GetResult().StandardOutput.Split('\0')];
+            var asking = ChildProcess.RunAsync(git, string.Join('\0', paths), CancellationToken.None);
+            return [.. asking.GetAwaiter().GetResult().StandardOutput.Split('\0')];
         }
         catch (Win32Exception)
         {

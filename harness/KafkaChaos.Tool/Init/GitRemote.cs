@@ -1,7 +1,6 @@
 using System.ComponentModel;
 using System.Text.RegularExpressions;
-using CliWrap;
-using CliWrap.Buffered;
+using KafkaChaos.Model;
 
 namespace KafkaChaos.Tool;
 
@@ -18,8 +17,7 @@ internal static class GitRemote
 
         try
         {
-            var git = Cli.Wrap("git").WithArguments(["-C", folder, "config", "--get", "remote.origin.url"]);
-            var ended = await git.WithValidation(CommandResultValidation.None).ExecuteBufferedAsync(token);
+            var ended = await ChildProcess.RunAsync("git", ["-C", folder, "config", "--get", "remote.origin.url"], token);
             return Parse(ended.StandardOutput.Trim());
         }
         catch (Win32Exception)

@@ -40,9 +40,6 @@ internal static class Home
     /// <summary>This program again, to keep a cluster's addresses closed after its end.</summary>
     public static IReadOnlyList<string> FenceKeeper => Again(Tool.FenceKeeper.Argument);
 
-    /// <summary>This program again, to start a command in a session of its own.</summary>
-    public static IReadOnlyList<string> SessionStarter => Again(OwnSession.Argument);
-
     /// <summary>This program again, to run what follows.</summary>
     public static IReadOnlyList<string> Run => Again("run");
 

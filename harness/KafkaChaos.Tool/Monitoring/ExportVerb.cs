@@ -19,7 +19,6 @@ internal static class ExportVerb
         verb.Hidden = true;
         verb.SetAction(async (parsed, _) =>
         {
-            Signals.LeaveSession();
             using var exporter = new KafkaExporter(KafkaExporter.Access(parsed.GetValue(bootstrap)!), parsed.GetValue(groups)!);
             using var server = MetricsServer.Start(() => exporter.Latest, parsed.GetValue(port));
             await exporter.RunAsync(() => Platforms.Stands(parsed.GetValue(run)!));

@@ -17,11 +17,6 @@ internal static class GuardClusterVerb
         // It ignores the token: the signal that ends the run must not end its watcher.
         verb.SetAction(async (parsed, _) =>
         {
-            if (!OperatingSystem.IsWindows())
-            {
-                Signals.LeaveSession();
-            }
-
             var file = await HealingWatcher.WaitForRunAsync(Console.In, Console.Out);
             var isHealed = file is null || await HealAsync(new RunFolder(parsed.GetValue(run)!), file);
             return isHealed ? ExitCode.Passed : ExitCode.Environment;

@@ -18,7 +18,6 @@ internal static class FenceKeeper
     public static async Task<int> RunAsync(FencePlan plan)
     {
         // The signals that end up and its clients must not open the addresses before these have ended.
-        Signals.LeaveSession();
         var ignored = GuardHandle.OnSignals(_ => { });
         try
         {

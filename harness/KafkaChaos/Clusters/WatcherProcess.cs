@@ -22,6 +22,8 @@ internal sealed class WatcherProcess : IAsyncDisposable
         // It gets none of this program's own descriptors, because a CI system waits for the last holder of its pipes.
         var start = new ProcessStartInfo(command[0], command.Skip(1))
         {
+            // What ends the run, such as its terminal or a signal to its process group, must not end the watcher.
+            StartDetached = true,
             RedirectStandardInput = true,
             RedirectStandardOutput = true,
             RedirectStandardError = true,

@@ -1,8 +1,7 @@
 using System.Reflection;
 using System.Runtime.InteropServices;
-using CliWrap;
-using CliWrap.Buffered;
 using KafkaChaos.Agents;
+using KafkaChaos.Model;
 using NUnit.Framework;
 
 namespace KafkaChaos.Tests.Agents;
@@ -96,13 +95,10 @@ internal sealed class KernelConstantTests
             .. StructAssertions(),
         ];
 
-        var compiled = await Cli.Wrap("clang")
-            .WithArguments(["-target", target, "-nostdlibinc", "-isystem", headers, "-fsyntax-only", "-x", "c", "-"])
-            .WithStandardInputPipe(PipeSource.FromString(string.Join('\n', source)))
-            .WithValidation(CommandResultValidation.None)
-            .ExecuteBufferedAsync();
+        string[] arguments = ["-target", target, "-nostdlibinc", "-isystem", headers, "-fsyntax-only", "-x", "c", "-"];
+        var compiled = await ChildProcess.RunAsync(new("clang", arguments), string.Join('\n', source), CancellationToken.None);
 
-        Assert.That(compiled.ExitCode, Is.Zero, compiled.StandardError);
+        Assert.That(compiled.ExitStatus.ExitCode, Is.Zero, compiled.StandardError);
     }
 
     private static IEnumerable<string> ConstantAssertions() =>

@@ -1,6 +1,6 @@
+using System.Diagnostics;
 using System.Text.RegularExpressions;
-using CliWrap;
-using CliWrap.Buffered;
+using KafkaChaos.Model;
 
 namespace KafkaChaos.Tests.Commands;
 
@@ -64,13 +64,14 @@ internal sealed partial class ReadersFolder : IDisposable
             File.CreateSymbolicLink(run, _keptRun);
         }
 
-        var ended = await Cli.Wrap("bash")
-            .WithArguments(["-o", "pipefail", "-c", line])
-            .WithWorkingDirectory(_current)
-            .WithEnvironmentVariables(_variables)
-            .WithValidation(CommandResultValidation.None)
-            .ExecuteBufferedAsync();
-        return (ended.ExitCode, ended.StandardOutput + ended.StandardError);
+        var start = new ProcessStartInfo("bash", ["-o", "pipefail", "-c", line]) { WorkingDirectory = _current };
+        foreach (var (name, value) in _variables)
+        {
+            start.Environment[name] = value;
+        }
+
+        var ended = await ChildProcess.RunAsync(start, "", CancellationToken.None);
+        return (ended.ExitStatus.ExitCode, ended.StandardOutput + ended.StandardError);
     }
 
     /// <summary>Types the next command of a page, whose reader has this folder as <c>~/kafkachaos</c>.</summary>

@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Runtime.InteropServices;
 using KafkaChaos.Clusters;
 using NUnit.Framework;
 
@@ -78,7 +79,7 @@ internal sealed class BuildTests
         await _machine.PipeAsync("building");
         var launcher = _machine.Start(_machine.At("checkout/kafkachaos"), "--help");
         var build = int.Parse(await _machine.HearAsync("building"), CultureInfo.InvariantCulture);
-        Signals.Terminate(launcher.Id);
+        launcher.Signal(PosixSignal.SIGTERM);
         var ended = await PlayedMachine.EndAsync(launcher);
         Assert.That(ended.Code, Is.EqualTo(130), ended.Errors);
         Assert.That(ended.Errors, Does.EndWith("interrupted\n"));

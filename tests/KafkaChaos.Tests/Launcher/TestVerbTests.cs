@@ -1,5 +1,5 @@
 using System.Globalization;
-using KafkaChaos.Clusters;
+using System.Runtime.InteropServices;
 using NUnit.Framework;
 
 namespace KafkaChaos.Tests.Launcher;
@@ -198,7 +198,7 @@ internal sealed class TestVerbTests
         await _machine.PipeAsync("nothing");
         var launcher = _machine.Start(_machine.At("checkout/kafkachaos"), "test", "--fast");
         var tests = int.Parse(await _machine.HearAsync("testing"), CultureInfo.InvariantCulture);
-        Signals.Terminate(launcher.Id);
+        launcher.Signal(PosixSignal.SIGTERM);
         var ended = await PlayedMachine.EndAsync(launcher);
         Assert.That((ended.Code, ended.Output), Is.EqualTo((130, "0 passed, 1 failed\n")), ended.Errors);
         Assert.That(File.Exists(_machine.At("told")), Is.True);
@@ -223,7 +223,7 @@ internal sealed class TestVerbTests
         var launcher = _machine.Start(_machine.At("checkout/kafkachaos"), "test");
         var making = int.Parse(await _machine.HearAsync("making"), CultureInfo.InvariantCulture);
         await _machine.HearAsync("testing");
-        Signals.Terminate(launcher.Id);
+        launcher.Signal(PosixSignal.SIGTERM);
         var ended = await PlayedMachine.EndAsync(launcher);
         Assert.That((ended.Code, ended.Output), Is.EqualTo((130, "0 passed, 1 failed\n")), ended.Errors);
         Assert.That(File.Exists(_machine.At("told")), Is.True);

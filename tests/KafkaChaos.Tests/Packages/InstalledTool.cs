@@ -1,6 +1,6 @@
+using System.Diagnostics;
 using System.Reflection;
-using CliWrap;
-using CliWrap.Buffered;
+using KafkaChaos.Model;
 
 namespace KafkaChaos.Tests.Packages;
 
@@ -53,18 +53,22 @@ internal sealed class InstalledTool : IDisposable
         // The distributions of Kafka that a checkout has beside it, for machines without a registry of images.
         var distributions = Environment.GetEnvironmentVariable("KAFKACHAOS_DIST") is { Length: > 0 } named ? named : Path.Combine(_checkout, "..", "shared", "dist");
         var runtime = Path.GetFullPath(Path.Combine(typeof(object).Assembly.Location, "..", "..", "..", ".."));
-        var ended = await Cli.Wrap(Path.Combine(Tools, "kafkachaos")).WithArguments(arguments).WithWorkingDirectory(Folder).WithValidation(CommandResultValidation.None)
-            .WithEnvironmentVariables(own => own.Set("KAFKACHAOS_HOME", null).Set("KAFKACHAOS_DIST", distributions).Set("DOTNET_ROOT", runtime))
-            .ExecuteBufferedAsync();
-        return (ended.ExitCode, ended.StandardOutput + ended.StandardError);
+        var start = new ProcessStartInfo(Path.Combine(Tools, "kafkachaos"), arguments)
+        {
+            WorkingDirectory = Folder,
+            Environment = { ["KAFKACHAOS_HOME"] = null, ["KAFKACHAOS_DIST"] = distributions, ["DOTNET_ROOT"] = runtime },
+        };
+        var ended = await ChildProcess.RunAsync(start, "", CancellationToken.None);
+        return (ended.ExitStatus.ExitCode, ended.StandardOutput + ended.StandardError);
     }
 
     public void Dispose() => _folder.Delete(recursive: true);
 
     private async Task DotnetAsync(params string[] arguments)
     {
-        var ended = await Cli.Wrap("dotnet").WithArguments(arguments).WithWorkingDirectory(_folder.FullName).WithValidation(CommandResultValidation.None).ExecuteBufferedAsync();
-        if (!ended.IsSuccess)
+        var start = new ProcessStartInfo("dotnet", arguments) { WorkingDirectory = _folder.FullName };
+        var ended = await ChildProcess.RunAsync(start, "", CancellationToken.None);
+        if (ended.ExitStatus.ExitCode != 0)
         {
             throw new InvalidOperationException($"dotnet {string.Join(' ', arguments)}\n{ended.StandardOutput}{ended.StandardError}");
         }

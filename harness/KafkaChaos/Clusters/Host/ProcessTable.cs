@@ -1,7 +1,6 @@
+using System.Diagnostics;
 using System.Globalization;
 using System.Text.RegularExpressions;
-using CliWrap;
-using CliWrap.Buffered;
 
 namespace KafkaChaos.Clusters;
 
@@ -46,9 +45,8 @@ internal static class ProcessTable
     /// <summary>What one of the system's own programs prints, and the id that it had.</summary>
     public static (string Output, int Id) Run(string program, params string[] arguments)
     {
-        using var run = Cli.Wrap(program).WithArguments(arguments).WithValidation(CommandResultValidation.None)
-            .ExecuteBufferedAsync();
-        return (run.Task.GetAwaiter().GetResult().StandardOutput, run.ProcessId);
+        var ended = Process.RunAndCaptureText(program, arguments);
+        return (ended.StandardOutput, ended.ProcessId);
     }
 
     /// <param name="text">A line for each process, whose command is followed by its environment.</param>

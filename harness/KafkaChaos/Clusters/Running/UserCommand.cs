@@ -36,7 +36,7 @@ internal static class UserCommand
             throw new EnvironmentException(problem, where, "Windows", "Linux or macOS", "run KafkaChaos for Linux in WSL 2");
         }
 
-        var programs = commands.Select(command => command.Program).Append(OwnSession.Starter[0]).Distinct();
+        var programs = commands.Select(command => command.Program).Distinct();
         if (programs.Where(program => !IsProgram(program)).ToList() is { Count: > 0 } missing)
         {
             var seen = $"no program {string.Join(", ", missing)}";
@@ -70,10 +70,12 @@ internal static class UserCommand
     /// <inheritdoc cref="RunAsync(FilledCommand, string, TimeSpan, CancellationToken)"/>
     public static async Task RunAsync(FilledCommand command, string purpose, CommandLimits limits, CancellationToken token)
     {
-        // CliWrap would wait until the output is closed, and a broker that the command starts may keep it open.
-        string[] words = [.. OwnSession.Starter, .. AfterSignal, .. command.Words];
+        // Only the process is awaited, because a broker that the command starts may keep its output open.
+        string[] words = [.. AfterSignal, .. command.Words];
         using var process = Process.Start(new ProcessStartInfo(words[0], words[1..])
         {
+            // Ctrl-C in our terminal must not end the command that heals.
+            StartDetached = true,
             RedirectStandardInput = true,
             RedirectStandardOutput = true,
             RedirectStandardError = true,

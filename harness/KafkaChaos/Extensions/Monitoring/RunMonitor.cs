@@ -221,6 +221,7 @@ internal sealed class RunMonitor(
     // None of this program's own streams: whoever reads them waits for the last that has them.
     private static Process Start(IReadOnlyList<string> command, KeyValuePair<string, string?> variable) => Process.Start(new ProcessStartInfo(command[0], command.Skip(1))
     {
+        StartDetached = true,
         RedirectStandardInput = true,
         RedirectStandardOutput = true,
         RedirectStandardError = true,

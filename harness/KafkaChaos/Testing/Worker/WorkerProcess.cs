@@ -22,6 +22,7 @@ internal static class WorkerProcess
     {
         var start = new ProcessStartInfo("/bin/sh", ["-c", Detach, "sh", .. program.Command, WorkerProgram.WorkArgument])
         {
+            StartDetached = true,
             RedirectStandardInput = true,
             RedirectStandardOutput = true,
             RedirectStandardError = true,

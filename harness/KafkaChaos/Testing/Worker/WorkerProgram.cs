@@ -23,7 +23,6 @@ internal static class WorkerProgram
         switch (arguments)
         {
             case [WorkArgument]:
-                Signals.LeaveSession();
                 return await WorkAsync(() => Task.Factory.StartNew(Console.ReadLine, TaskCreationOptions.LongRunning));
             case [LinkedToolContainer.Argument] when ToolImage.IsThis:
                 return await LinkedProgram.InvokeAsync(() => WorkAsync(ReadLinkedLineAsync));

@@ -1,4 +1,3 @@
-using CliWrap;
 using KafkaChaos.Checking;
 using KafkaChaos.Clusters;
 using KafkaChaos.Histories;
@@ -96,25 +95,24 @@ public sealed class NodeHealerTests : HealingFixture
     [Test]
     public async Task Heal_FaultCommandOutlivesTheRun_UndoesWhatItDoesLater()
     {
-        using var end = new CancellationTokenSource();
-        var command = Cli.Wrap("sleep").WithArguments(["600"]).ExecuteAsync(end.Token);
+        using var command = ChildProcess.Start(new("sleep", ["600"]), "");
         var (platform, _) = await OpenAsync();
         await platform.DisposeAsync();
         using var journal = UndoJournal.TryOpen(Folder)!;
         var node = new ControlledNode("kafka-1", NodeKind.Kafka, 1, "h", "s") { Endpoint = journal.Header.Brokers[0] };
         journal.Need(node, Fault.Start, "");
-        journal.Note(new FaultCommandStarted(node.Name, command.ProcessId));
+        journal.Note(new FaultCommandStarted(node.Name, command.Id));
 
         await new NodeHealer(node, Control, Admin, journal, FakeClusterAdmin.Times).HealAsync(line =>
         {
             if (line.StartsWith("waiting", StringComparison.Ordinal))
             {
                 Control.Crash(node.Name);
-                end.Cancel();
+                command.Kill();
             }
         });
 
-        await end.CancelAsync();
+        command.Kill();
         Assert.That(Control.Asked, Is.EqualTo((string[])["start kafka-1"]));
     }
 

@@ -1,6 +1,5 @@
+using System.Diagnostics;
 using System.Net;
-using CliWrap;
-using CliWrap.Buffered;
 using KafkaChaos.Tool;
 using NUnit.Framework;
 
@@ -36,9 +35,8 @@ public sealed class PageTicketTests
         using var ticket = PageTicket.Issue(Page);
         var url = new Uri(ticket.Url);
 
-        var other = await Cli.Wrap("setpriv")
-            .WithArguments(["--reuid=65534", "bash", "-c", Request, $"{url.Port}", url.AbsolutePath])
-            .ExecuteBufferedAsync();
+        var other = await Process.RunAndCaptureTextAsync(
+            "setpriv", ["--reuid=65534", "bash", "-c", Request, $"{url.Port}", url.AbsolutePath]);
 
         Assert.That(other.StandardOutput, Does.StartWith("HTTP/1.1 403").And.Not.Contain("the-token"));
         Assert.That(await IsRedirectedAsync(ticket.Url));

@@ -1,6 +1,5 @@
+using System.Diagnostics;
 using System.Text.RegularExpressions;
-using CliWrap;
-using CliWrap.Buffered;
 using KafkaChaos.Tests.Importing;
 using KafkaChaos.Tool;
 using NUnit.Framework;
@@ -73,8 +72,7 @@ internal sealed class JavaOptionTests
     [SecondTier]
     public async Task Tables_AgainstThisMachinesJava_Agree()
     {
-        var flags = await Cli.Wrap("sh").WithArguments(["-c", "java -XX:+PrintFlagsInitial"])
-            .WithValidation(CommandResultValidation.None).ExecuteBufferedAsync();
+        var flags = await Process.RunAndCaptureTextAsync("sh", ["-c", "java -XX:+PrintFlagsInitial"]);
         var known = Regex.Matches(flags.StandardOutput, @"\w+(?= +:?=)").Select(flag => flag.Value).ToList();
 
         // Java 17 added this flag.
@@ -87,9 +85,8 @@ internal sealed class JavaOptionTests
         foreach (var name in JavaChecks.RefusedBy17)
         {
             var option = name switch { ['-', 'D', ..] => $"{name}=x", ['-', ..] => name, _ => $"-XX:+{name}" };
-            var ended = await Cli.Wrap("java").WithArguments([option, "-version"])
-                .WithValidation(CommandResultValidation.None).ExecuteAsync();
-            Assert.That((ended.IsSuccess, known.Contains(name)), Is.EqualTo((false, false)), name);
+            var ended = await Process.RunAsync("java", [option, "-version"], silent: true);
+            Assert.That((ended.ExitCode == 0, known.Contains(name)), Is.EqualTo((false, false)), name);
         }
     }
 }

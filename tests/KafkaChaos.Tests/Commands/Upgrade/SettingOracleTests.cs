@@ -1,6 +1,4 @@
 using System.Text.RegularExpressions;
-using CliWrap;
-using CliWrap.Buffered;
 using KafkaChaos.Clusters;
 using KafkaChaos.Model;
 using KafkaChaos.Tool;
@@ -72,9 +70,9 @@ internal sealed class SettingOracleTests
         Assume.That(jars, Is.Not.Null, $"Set {Distributions.Variable} to a folder with kafka-{release}/libs.");
         var program =
             Path.Combine(Repository.Root, "tests", "KafkaChaos.Tests", "Commands", "Upgrade", "SettingOracle.java");
-        var ended = await Cli.Wrap("java").WithArguments(["-XX:TieredStopAtLevel=1", "-cp", $"{jars}/*", program, mode])
-            .WithStandardInputPipe(PipeSource.FromString(input))
-            .ExecuteBufferedAsync();
+        string[] arguments = ["-XX:TieredStopAtLevel=1", "-cp", $"{jars}/*", program, mode];
+        var ended = await ChildProcess.RunAsync(new("java", arguments), input, CancellationToken.None);
+        Assert.That(ended.ExitStatus.ExitCode, Is.Zero, ended.StandardError);
         return ended.StandardOutput.Split('\n');
     }
 

@@ -1,5 +1,3 @@
-using CliWrap;
-using CliWrap.Buffered;
 using KafkaChaos.Clusters;
 using KafkaChaos.Model;
 using NUnit.Framework;
@@ -19,10 +17,9 @@ internal static class ZooKeeperProgram
         var folder = Directory.CreateTempSubdirectory("oracle-");
         try
         {
-            var ended = await Cli.Wrap("java")
-                .WithArguments(["-XX:TieredStopAtLevel=1", "-cp", $"{jars}/*", program, folder.FullName])
-                .WithStandardInputPipe(PipeSource.FromString(input))
-                .ExecuteBufferedAsync();
+            string[] arguments = ["-XX:TieredStopAtLevel=1", "-cp", $"{jars}/*", program, folder.FullName];
+            var ended = await ChildProcess.RunAsync(new("java", arguments), input, CancellationToken.None);
+            Assert.That(ended.ExitStatus.ExitCode, Is.Zero, ended.StandardError);
             return ended.StandardOutput.Split('\n');
         }
         finally

@@ -1,5 +1,5 @@
-using CliWrap;
 using Docker.DotNet.Models;
+using KafkaChaos.Model;
 
 namespace KafkaChaos.Clusters;
 
@@ -84,7 +84,7 @@ internal static class ControlGroupSweep
             return (await EngineShell.RunAsync(engine, run, script, token)).Failure;
         }
 
-        await Cli.Wrap("sh").WithArguments(["-c", script]).WithValidation(CommandResultValidation.None).ExecuteAsync(token);
+        await ChildProcess.RunAsync("sh", ["-c", script], token);
         return null;
     }
 

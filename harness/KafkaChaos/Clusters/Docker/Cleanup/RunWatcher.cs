@@ -48,8 +48,7 @@ internal sealed class RunWatcher : IAsyncDisposable
     /// <param name="keepLogsAsync">Gets a search for what the nodes printed, before they are removed.</param>
     internal static async Task<bool> WatchAsync(string run, string lockFile, string log, KeepLogs keepLogsAsync)
     {
-        // Deaf to the owner's signals, too: what ends the owner must not end its watcher.
-        Signals.LeaveSession();
+        // Deaf to the owner's signals: what ends the owner must not end its watcher.
         var deaf = Deaf.Select(signal => PosixSignalRegistration.Create(signal, context => context.Cancel = true)).ToList();
         var said = (await Console.In.ReadToEndAsync()).Split('\n', StringSplitOptions.TrimEntries);
         if (said.Contains(WatcherProcess.Done))

@@ -28,7 +28,7 @@ internal sealed class SshTunnel : IDisposable
     /// <exception cref="EnvironmentException">ssh gets no connection.</exception>
     public static async Task<SshTunnel> OpenAsync(Uri host, CancellationToken token)
     {
-        var tunnel = new SshTunnel(host);
+        var tunnel = UserCommand.IsProgram("ssh") ? new SshTunnel(host) : throw Refused(host, "no program ssh");
         try
         {
             await tunnel.ConnectedAsync(token);
@@ -57,7 +57,18 @@ internal sealed class SshTunnel : IDisposable
         _folder.Delete(recursive: true);
     }
 
-    private Process Start() => Process.Start(new ProcessStartInfo("setsid", Arguments(_host, Local)) { RedirectStandardInput = true, RedirectStandardOutput = true, RedirectStandardError = true })!;
+    private Process Start()
+    {
+        var words = Arguments(_host, Local);
+        return Process.Start(new ProcessStartInfo(words[0], words.Skip(1))
+        {
+            // Ctrl-C in our terminal must not cut off the clean-up.
+            StartDetached = true,
+            RedirectStandardInput = true,
+            RedirectStandardOutput = true,
+            RedirectStandardError = true,
+        })!;
+    }
 
     private void End()
     {
@@ -83,7 +94,7 @@ internal sealed class SshTunnel : IDisposable
         }
     }
 
-    /// <summary>Out of the terminal's session, for Ctrl-C must not cut off the clean-up. The far end reads what this program never writes: it ends with this program, however that dies.</summary>
+    /// <summary>The far end reads what this program never writes: it ends with this program, however that dies.</summary>
     internal static IReadOnlyList<string> Arguments(Uri host, string local) =>
     [
         "ssh", "-T", "-o", "BatchMode=yes", "-o", "ExitOnForwardFailure=yes", "-o", "ServerAliveInterval=5",

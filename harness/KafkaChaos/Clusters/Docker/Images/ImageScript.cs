@@ -1,5 +1,6 @@
-using CliWrap;
-using CliWrap.Buffered;
+using System.Diagnostics;
+using System.Runtime.InteropServices;
+using KafkaChaos.Model;
 
 namespace KafkaChaos.Clusters;
 
@@ -33,14 +34,16 @@ internal static class ImageScript
         string script, DockerEndpoint endpoint, Action begins, IReadOnlyList<string> arguments, CancellationToken token)
     {
         begins();
-        var build = Cli.Wrap("bash").WithArguments([script, .. arguments])
-            .WithEnvironmentVariables(variables => variables.Set(endpoint.Variable.Name, endpoint.Variable.Value))
-            .WithValidation(CommandResultValidation.None).ExecuteBufferedAsync(CancellationToken.None);
+        var start = new ProcessStartInfo("bash", [script, .. arguments]);
+        start.Environment[endpoint.Variable.Name] = endpoint.Variable.Value;
+        using var build = ChildProcess.Start(start, "");
+
         // Also when cancelled it is waited for: it removes what it has half made.
-        await using var end = token.Register(() => Signals.Terminate(build.ProcessId));
-        var ended = await build;
+        await using var end = token.Register(() => build.Signal(PosixSignal.SIGTERM));
+        var (output, errors) = await build.ReadAllTextAsync(CancellationToken.None);
+        var ended = await build.WaitForExitStatusAsync(CancellationToken.None);
         token.ThrowIfCancellationRequested();
-        var text = $"{ended.StandardError.TrimEnd()}\n{ended.StandardOutput.TrimEnd()}".Trim();
-        return (ended.IsSuccess, text.Length > 0 ? text : $"offline/images/build ended with {ended.ExitCode}");
+        var text = $"{errors.TrimEnd()}\n{output.TrimEnd()}".Trim();
+        return (ended.ExitCode == 0, text.Length > 0 ? text : $"offline/images/build ended with {ended.ExitCode}");
     }
 }

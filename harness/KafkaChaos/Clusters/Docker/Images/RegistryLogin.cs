@@ -2,9 +2,8 @@ using System.ComponentModel;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using CliWrap;
-using CliWrap.Buffered;
 using Docker.DotNet.Models;
+using KafkaChaos.Model;
 
 namespace KafkaChaos.Clusters;
 
@@ -87,12 +86,8 @@ internal sealed class RegistryLogin(Func<string, string?> variable)
         limit.CancelAfter(HelperTimeout);
         var folders = (variable("PATH") ?? "").Split(Path.PathSeparator, StringSplitOptions.RemoveEmptyEntries);
         var program = folders.Select(folder => Path.Combine(folder, helper)).FirstOrDefault(File.Exists) ?? helper;
-        var answer = await Cli.Wrap(program)
-            .WithArguments(["get"])
-            .WithStandardInputPipe(PipeSource.FromString(server))
-            .WithValidation(CommandResultValidation.None)
-            .ExecuteBufferedAsync(limit.Token);
-        if (!answer.IsSuccess)
+        var answer = await ChildProcess.RunAsync(new(program, ["get"]), server, limit.Token);
+        if (answer.ExitStatus.ExitCode != 0)
         {
             var hasNone = answer.StandardOutput.Contains("credentials not found", StringComparison.Ordinal);
             return (null, hasNone ? null : $"{helper} failed");

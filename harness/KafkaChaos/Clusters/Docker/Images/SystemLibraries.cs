@@ -1,7 +1,6 @@
 using System.ComponentModel;
 using System.Text.RegularExpressions;
-using CliWrap;
-using CliWrap.Buffered;
+using KafkaChaos.Model;
 
 namespace KafkaChaos.Clusters;
 
@@ -21,8 +20,8 @@ internal static class SystemLibraries
             // The ldd of musl takes one file at a time.
             foreach (var binary in binaries)
             {
-                var ldd = Cli.Wrap("ldd").WithArguments([binary]).WithValidation(CommandResultValidation.None);
-                listings.Add((await ldd.ExecuteBufferedAsync(cancellationToken)).StandardOutput);
+                var ldd = await ChildProcess.RunAsync("ldd", [binary], cancellationToken);
+                listings.Add(ldd.StandardOutput);
             }
         }
         catch (Win32Exception)

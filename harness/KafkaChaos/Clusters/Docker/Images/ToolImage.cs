@@ -1,10 +1,10 @@
+using System.Diagnostics;
 using System.Formats.Tar;
 using System.Reflection;
 using System.Runtime.InteropServices;
 using System.Security.Cryptography;
-using CliWrap;
-using CliWrap.Buffered;
 using Docker.DotNet.Models;
+using KafkaChaos.Model;
 
 namespace KafkaChaos.Clusters;
 
@@ -107,17 +107,16 @@ internal static class ToolImage
     private static async Task PublishAsync(string project, string archive, string runtime, CancellationToken token)
     {
         var dotnet = LibraryProgram.Dotnet;
-        var ended = await Cli.Wrap(dotnet).WithWorkingDirectory(Path.GetDirectoryName(project)!)
-            .WithValidation(CommandResultValidation.None)
-            .WithArguments(
-            [
-                "msbuild", project, "-t:PublishContainer", "-nodeReuse:false", "-verbosity:minimal",
-                $"-p:ContainerArchiveOutputPath={archive}",
-                $"-p:ContainerImageTag={Reference.Split(':')[1]}",
-                $"-p:ContainerRuntimeIdentifier={runtime}",
-            ])
-            .ExecuteBufferedAsync(token);
-        if (!ended.IsSuccess)
+        string[] arguments =
+        [
+            "msbuild", project, "-t:PublishContainer", "-nodeReuse:false", "-verbosity:minimal",
+            $"-p:ContainerArchiveOutputPath={archive}",
+            $"-p:ContainerImageTag={Reference.Split(':')[1]}",
+            $"-p:ContainerRuntimeIdentifier={runtime}",
+        ];
+        var start = new ProcessStartInfo(dotnet, arguments) { WorkingDirectory = Path.GetDirectoryName(project) };
+        var ended = await ChildProcess.RunAsync(start, "", token);
+        if (ended.ExitStatus.ExitCode != 0)
         {
             var errors = $"{ended.StandardOutput}\n{ended.StandardError}".Split('\n').Where(line => line.Contains("error", StringComparison.OrdinalIgnoreCase)).Select(line => line.Trim()).Distinct().Take(3);
             throw new EnvironmentException(
