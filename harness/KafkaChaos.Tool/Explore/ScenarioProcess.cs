@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Runtime.InteropServices;
 using KafkaChaos.Checking;
 using KafkaChaos.Clusters;
 using KafkaChaos.Histories;
@@ -25,7 +26,7 @@ internal sealed class ScenarioProcess(IReadOnlyList<string> run, string folder)
         var (began, before) = (Stopwatch.GetTimestamp(), Folders(scenario));
         using var process = Process.Start(new ProcessStartInfo(run[0], [.. run.Skip(1), scenario, "--quiet", "--runs", folder]) { RedirectStandardInput = true, RedirectStandardOutput = true, RedirectStandardError = true })!;
         process.StandardInput.Close();
-        await using var cancelled = token.Register(() => Signals.Terminate(process.Id));
+        await using var cancelled = token.Register(() => process.Signal(PosixSignal.SIGTERM));
         var verdict = process.StandardOutput.ReadToEndAsync(CancellationToken.None);
         var last = await FollowAsync(process.StandardError);
         await Task.WhenAll(verdict, process.WaitForExitAsync(CancellationToken.None));

@@ -1,6 +1,6 @@
 using System.ComponentModel;
-using CliWrap;
-using CliWrap.Exceptions;
+using System.Diagnostics;
+using KafkaChaos.Model;
 
 namespace KafkaChaos.Tool;
 
@@ -18,25 +18,22 @@ internal static class Browser
             return obstacle;
         }
 
+        const string Failure = "No browser could be started.";
         try
         {
-            var opening = Opener(page).ExecuteAsync(token).Task;
-            if (await Task.WhenAny(opening, Task.Delay(Patience, token)) == opening)
-            {
-                await opening;
-            }
-
-            return null;
+            var opening = RunOpenerAsync(page, token);
+            var hasEnded = await Task.WhenAny(opening, Task.Delay(Patience, token)) == opening;
+            return hasEnded && (await opening).ExitStatus.ExitCode != 0 ? Failure : null;
         }
-        catch (Exception problem) when (problem is Win32Exception or CommandExecutionException)
+        catch (Win32Exception)
         {
-            return "No browser could be started.";
+            return Failure;
         }
     }
 
-    private static Command Opener(string page) => OperatingSystem.IsWindows()
-        ? Cli.Wrap("rundll32").WithArguments(["url.dll,FileProtocolHandler", page])
-        : Cli.Wrap(OperatingSystem.IsMacOS() ? "open" : "xdg-open").WithArguments([page]);
+    private static Task<ProcessTextOutput> RunOpenerAsync(string page, CancellationToken token) => OperatingSystem.IsWindows()
+        ? ChildProcess.RunAsync("rundll32", ["url.dll,FileProtocolHandler", page], token)
+        : ChildProcess.RunAsync(OperatingSystem.IsMacOS() ? "open" : "xdg-open", [page], token);
 
     /// <param name="variable">Of the environment, by its name.</param>
     /// <param name="isLinux">Only there does a variable name the desktop.</param>
