@@ -1,7 +1,7 @@
 namespace KafkaChaos.Model;
 
 /// <summary>What a step may wait for.</summary>
-public abstract record Condition
+public closed record Condition
 {
     private Condition()
     {
@@ -38,7 +38,7 @@ public abstract record Condition
     internal sealed record HealthyWithout(IReadOnlySet<string> Absent) : Condition;
 
     /// <summary>A moment has begun since the step before was requested. No poll could see it in time.</summary>
-    internal abstract record InMoment : Condition
+    internal closed record InMoment : Condition
     {
         /// <summary>The nodes whose moment counts; null for all.</summary>
         public Target? Of { get; init; }

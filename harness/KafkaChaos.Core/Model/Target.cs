@@ -27,7 +27,7 @@ internal enum Unit
 }
 
 /// <summary>Where a fault goes. Resolved to nodes when its step is due. <c>The</c> makes one.</summary>
-public abstract record Target
+public closed record Target
 {
     private Target()
     {

@@ -43,6 +43,7 @@ internal sealed class StepTiming(
         Condition.IsrShrunk => "the ISR to shrink",
         Condition.Acknowledged records =>
             string.Create(CultureInfo.InvariantCulture, $"{records.Records} acknowledged records"),
-        _ => throw new InvalidOperationException($"condition {condition} is not known"),
+        Condition.GroupSize or Condition.HealthyWithout or Condition.InMoment =>
+            throw new InvalidOperationException($"{condition} has a wait of its own."),
     };
 }

@@ -67,7 +67,8 @@ internal sealed class TargetResolver(ICluster cluster, IMetadata metadata, int s
             Target.ZoneOf outer => Widen(await FindAsync(step, outer.Inner, gone, token), Unit.Zone),
             Target.DomainOf outer => Widen(await FindAsync(step, outer.Inner, gone, token), Unit.Domain),
             Target.SameAs same => Present(_named[same.Step].Nodes, $"same as {same.Step}: {_named[same.Step].Because}"),
-            _ => throw new InvalidOperationException($"target {target} is not known"),
+            Target.QuorumLeader or Target.OutputLeader =>
+                throw new InvalidOperationException($"{target} must be resolved before its step is taken."),
         };
         var narrowed = target.Only is { } kind ? found with { Nodes = [.. found.Nodes.Where(node => node.Node.Kind == kind)] } : found;
         return narrowed.Nodes.Count > 0 ? narrowed : throw new FaultException($"the target ({found.Because}) has no node");

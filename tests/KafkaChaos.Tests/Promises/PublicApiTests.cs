@@ -20,7 +20,9 @@ internal sealed class PublicApiTests
         {
             IncludeAssemblyAttributes = false,
             TreatRecordsAsClasses = false,
-            ExcludeAttributes = [typeof(TupleElementNamesAttribute).FullName!],
+
+            // The attribute of a closed type lists its internal subtypes.
+            ExcludeAttributes = [typeof(TupleElementNamesAttribute).FullName!, typeof(IsClosedTypeAttribute).FullName!],
         };
         var parts =
             from assembly in Assemblies

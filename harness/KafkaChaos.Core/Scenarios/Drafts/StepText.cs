@@ -49,7 +49,6 @@ internal static class StepText
             Target.ZoneOf outer => ("zone-of", YamlText.Map(Where(outer.Inner))),
             Target.DomainOf outer => ("domain-of", YamlText.Map(Where(outer.Inner))),
             Target.SameAs same => ("same-as", YamlText.Word(same.Step)),
-            _ => throw new ArgumentOutOfRangeException(nameof(target), target, "no scenario can name this target"),
         };
         if (target.Only is { } kind)
         {
@@ -69,7 +68,8 @@ internal static class StepText
         Condition.IsrShrunk shrunk => YamlText.Map([("isr-shrunk", Partition(shrunk.Leader)), ("to", $"{shrunk.To}")]),
         Condition.NamedMoment { Of: null } moment => moment.Name,
         Condition.InMoment moment => YamlText.Map(EntriesOf(moment)),
-        _ => throw new ArgumentOutOfRangeException(nameof(condition), condition, "no scenario can name this condition"),
+        Condition.GroupSize or Condition.HealthyWithout =>
+            throw new ArgumentOutOfRangeException(nameof(condition), condition, "no scenario can name this condition"),
     };
 
     private static IEnumerable<(string Key, string Value)> EntriesOf(Condition.InMoment awaited)

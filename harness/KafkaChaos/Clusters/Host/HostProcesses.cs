@@ -39,7 +39,6 @@ internal sealed class HostProcesses(IReadOnlyList<string> guard, IReadOnlyList<H
         HostRequest.Read read => await ReadAsync(read.Number),
         HostRequest.Apply apply => Apply(apply),
         HostRequest.FindUsers find => FindUsers(find),
-        _ => throw new UnreachableException(),
     };
 
     private void Require(HostCommand command)

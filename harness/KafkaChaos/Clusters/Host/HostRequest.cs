@@ -8,7 +8,7 @@ namespace KafkaChaos.Clusters;
 [JsonDerivedType(typeof(Read), "read")]
 [JsonDerivedType(typeof(Apply), "apply")]
 [JsonDerivedType(typeof(FindUsers), "users")]
-internal abstract record HostRequest
+internal closed record HostRequest
 {
     /// <summary>Starts a command, and answers with its number.</summary>
     public sealed record Start(HostCommand Command) : HostRequest;

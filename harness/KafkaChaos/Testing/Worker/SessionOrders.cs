@@ -40,7 +40,7 @@ internal sealed class SessionOrders(
         WorkerOrder.RecordTracked tracked => await session.RecordTrackedAsync(tracked.Sends, tracked.Found),
         WorkerOrder.Reset => await AfterFailoverAsync(session.CutExcerptAsync),
         WorkerOrder.End end => await EndAsync(end.WantsVerdict),
-        _ => throw new NotSupportedException($"A session has no answer to {order.GetType().Name}."),
+        WorkerOrder.Job => throw new NotSupportedException("A session already has its job."),
     };
 
     private static YamlMap Parse(string yaml) => (YamlMap)YamlDocument.Parse(yaml, ScenarioDraft.Test, new Problems())!;

@@ -25,7 +25,7 @@ namespace KafkaChaos;
 [JsonDerivedType(typeof(RecordTracked), "record-tracked")]
 [JsonDerivedType(typeof(Reset), "reset")]
 [JsonDerivedType(typeof(End), "end")]
-internal abstract record WorkerOrder
+internal closed record WorkerOrder
 {
     /// <summary>Its reply has the same. That of the job is 0.</summary>
     public int Id { get; init; }

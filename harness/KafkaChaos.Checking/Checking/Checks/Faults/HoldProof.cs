@@ -4,7 +4,7 @@ using KafkaChaos.Model;
 namespace KafkaChaos.Checking;
 
 /// <summary>A fault that was lost before its undo, or of which the history doesn't prove that it was not.</summary>
-internal abstract record HoldGap(FaultApplied Applied)
+internal closed record HoldGap(FaultApplied Applied)
 {
     /// <summary>The first time that the kernel could not be asked; null if it always answered.</summary>
     public FaultChecked? Unanswered { get; init; }

@@ -4,7 +4,7 @@ using KafkaChaos.Model;
 namespace KafkaChaos.Checking;
 
 /// <summary>What is missing in the proof that a fault took effect on live nodes under load.</summary>
-internal abstract record ProofGap
+internal closed record ProofGap
 {
     /// <summary>A gap that its kind and its node describe fully.</summary>
     public sealed record OnNode(string Node, NodeGap Kind) : ProofGap;

@@ -25,7 +25,6 @@ internal static class ProofGapWords
         ProofGap.NoPacketAffected(var node, var effect) => $"no packet of {node} was {Participle(effect)}",
         ProofGap.DelayEscaped(var node, var escaped, var packets) =>
             $"{Count(escaped)} of {Count(packets)} packets of {node} escaped the delay (limit {SlowEvidence.MostEscapedPercent}%)",
-        _ => throw new ArgumentOutOfRangeException(nameof(gap), gap, null),
     };
 
     private static string OfNode(string node, NodeGap kind) => kind switch

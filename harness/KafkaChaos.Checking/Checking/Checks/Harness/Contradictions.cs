@@ -4,7 +4,7 @@ using KafkaChaos.Model;
 namespace KafkaChaos.Checking;
 
 /// <summary>An observation that can't be of the scenario's cluster, or of any.</summary>
-internal abstract record ImpossibleObservation
+internal closed record ImpossibleObservation
 {
     public sealed record OfUnknownNode(TimeSpan At, string Node) : ImpossibleObservation;
 

@@ -20,7 +20,6 @@ internal static class DeclaredGapWords
             InLines([field.Line], $"line {field.Line} has the unknown field {field.Name} of {field.Type}; did you mean {meant}?"),
         DeclaredGap.WrongLineCount stretch => InLines([stretch.After, stretch.Before], OfLineCount(stretch)),
         DeclaredGap.NoContents => new(history.Latest, Source, "its last line, which says what it contains (contents), is missing"),
-        _ => throw new ArgumentOutOfRangeException(nameof(gap), gap, null),
     };
 
     /// <summary>What the missing lines are about, as far as the history names it at its end.</summary>

@@ -4,7 +4,7 @@ using KafkaChaos.Model;
 namespace KafkaChaos.Checking;
 
 /// <summary>Something that a history lacks by its own word, or that this version can't read.</summary>
-internal abstract record DeclaredGap
+internal closed record DeclaredGap
 {
     /// <summary>What the reader of another tool's output found missing in it.</summary>
     public sealed record InOtherToolsOutput(string Lack) : DeclaredGap;

@@ -61,7 +61,6 @@ internal static class RecordingWords
             OfState(state, $"was observed, but the scenario gives {state.Topic} {Count(partitions, "partition")}"),
         ImpossibleObservation.OfLeaderOutsideIsr(var state) =>
             OfState(state, $"was led by broker {state.Leader}, which is not in its ISR [{string.Join(", ", state.InSync)}]"),
-        _ => throw new ArgumentOutOfRangeException(nameof(observation), observation, null),
     };
 
     private static Flaw OfStranger(TimeSpan at, string node) =>

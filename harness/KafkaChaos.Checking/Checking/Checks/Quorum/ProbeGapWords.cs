@@ -18,7 +18,6 @@ internal static class ProbeGapWords
             EventSubject.QuorumWrite(next.Session, next.Sequence)),
         ProbeSessionsMissing(var servers, var end) =>
             new(end, $"the quorum probe through {FindingText.List(servers)} is missing, although other members have one"),
-        _ => throw new ArgumentOutOfRangeException(nameof(gap), gap, "This kind of gap has no words."),
     };
 
     private static Flaw OfRead(string? session, HistoryEvent read, string predicate)

@@ -4,7 +4,7 @@ using KafkaChaos.Model;
 namespace KafkaChaos.Checking;
 
 /// <summary>A sign that writes of the quorum probe are missing from the history.</summary>
-internal abstract record ProbeGap;
+internal closed record ProbeGap;
 
 /// <summary>A session has a read, during the load or at its end, but no write at all.</summary>
 internal sealed record ProbeWithoutWrites(string? Session, HistoryEvent Read) : ProbeGap;

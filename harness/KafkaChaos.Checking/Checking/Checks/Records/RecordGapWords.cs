@@ -17,7 +17,6 @@ internal static class RecordGapWords
             end.At,
             $"the final read of {log.Name} passed offset {offset}, but what it found there is missing",
             EventSubject.ReadEnd(log.Topic, log.Partition)),
-        _ => throw new ArgumentOutOfRangeException(nameof(gap), gap, "This gap has no words."),
     };
 
     private static Flaw Unrecorded(PartitionLog log)

@@ -3,7 +3,7 @@ using KafkaChaos.Histories;
 namespace KafkaChaos.Checking;
 
 /// <summary>A place at which a history's records contradict each other, or show that some are missing.</summary>
-internal abstract record RecordGap;
+internal closed record RecordGap;
 
 /// <summary>A send with more than one outcome.</summary>
 internal sealed record RepeatedOutcome(PartitionLog Log, ProducerSession Session, long Sequence, TimeSpan At, int Outcomes)

@@ -5,7 +5,7 @@ namespace KafkaChaos.Checking;
 /// <summary>What one failure put at risk for a service.</summary>
 /// <param name="At">When it came.</param>
 /// <param name="HasMissed">Whether it could not have cost the service an input, although it was meant to.</param>
-internal abstract record ServiceDanger(TimeSpan At, bool HasMissed);
+internal closed record ServiceDanger(TimeSpan At, bool HasMissed);
 
 /// <summary>A kill of an instance while the service should have been unable to write.</summary>
 /// <param name="Kill">The fault.</param>

@@ -68,7 +68,6 @@ internal static class ServiceRiskWords
         OutageDanger { Reach: var reach } => Outage(reach, states.Service.Name),
         DowntimeDanger(var fault, var inputs) =>
             new($"{Count(inputs, "input")} came during the {FindingText.Fault(fault.Fault)} of {fault.Instance}"),
-        _ => throw new ArgumentOutOfRangeException(nameof(danger), danger, "This danger has no words."),
     };
 
     private static DangerText RealKill(InputsAtRisk atRisk, ServiceStates states)

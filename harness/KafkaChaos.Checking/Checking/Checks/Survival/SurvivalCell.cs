@@ -6,7 +6,7 @@ namespace KafkaChaos.Checking;
 /// <summary>One thing that the planner predicts for a fault, and what the run showed of it.</summary>
 /// <param name="Predicted">Whether it must survive.</param>
 /// <param name="Survived">Null if the run did not try it, or did not show it.</param>
-internal abstract record SurvivalCell(bool Predicted, bool? Survived)
+internal closed record SurvivalCell(bool Predicted, bool? Survived)
 {
     /// <summary>Whether the scenario itself states the contrary of the prediction.</summary>
     public required bool IsContraryExpected { get; init; }

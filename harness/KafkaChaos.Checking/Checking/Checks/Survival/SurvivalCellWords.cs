@@ -74,7 +74,6 @@ internal sealed class SurvivalCellWords(Trial trial, Span window)
         LeaderCell leader => OfLeader(leader) with { Until = window.To },
         WriterCell writing => OfWriter(writing),
         CoordinatorCell coordinated => OfCoordinated(coordinated),
-        _ => throw new ArgumentOutOfRangeException(nameof(cell), cell, null),
     };
 
     private Flaw OfCoordinated(CoordinatorCell cell)
