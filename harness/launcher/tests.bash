@@ -5,7 +5,8 @@
 test_help() {
   cat <<'END'
 Description:
-  Run the project's own tests: those without containers, then the resilience suite's three quick runs.
+  Run the project's own tests: those without containers, then a real run with Kafka and one on ZooKeeper alone.
+  The slow ones are left to .ci/run, --all, and --filter TestCategory=Slow.
   A run whose Docker engine or image can't be had is skipped. With --all, and in .ci/run, it fails.
 
 Usage:

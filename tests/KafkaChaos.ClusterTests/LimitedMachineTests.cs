@@ -75,7 +75,7 @@ internal sealed class LimitedMachineTests : ClusterTest
 
         // A team runs its copy of the suite without our launcher.
         Assert.That(
-            await TypeAsync(machine, "dotnet test tests/KafkaChaos.ResilienceTests --no-build -c Release", 1),
+            await TypeAsync(machine, "dotnet test tests/KafkaChaos.ResilienceTests --no-build -c Release --filter TestCategory=Quick", 1),
             Does.Match("Failed: +5, Passed: +1, Skipped: +0"));
     }
 

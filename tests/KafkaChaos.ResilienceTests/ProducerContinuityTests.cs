@@ -7,7 +7,7 @@ namespace KafkaChaos.ResilienceTests;
 internal sealed class ProducerContinuityTests() : ClusterFixture(TestLayout.Named("three-zones"))
 {
     // A zone that falls silent closes no connection, so producers also wait for their own timeouts.
-    [Test, Category(Tier.Quick), RetryIfOverloaded, CancelAfter(300_000)]
+    [Test, Category(Tier.Smoke), Category(Tier.Quick), RetryIfOverloaded, CancelAfter(300_000)]
     public async Task Producer_ZoneLosesPower_KeepsWriting(CancellationToken token)
     {
         using var shop = new OrderShop(Cluster.Bootstrap, "orders");

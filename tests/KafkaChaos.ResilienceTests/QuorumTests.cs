@@ -12,7 +12,7 @@ internal sealed class QuorumTests() : ClusterFixture(new TestLayoutBuilder()
     .WithZooKeeperSetting("tickTime", "500")
     .Build())
 {
-    [Test, Category(Tier.Quick), RetryIfOverloaded]
+    [Test, Category(Tier.Smoke), Category(Tier.Quick), RetryIfOverloaded]
     public async Task FiveVoters_LoseTwo_KeepTheQuorum()
     {
         await Cluster.KillAsync(The.Zone("a"));

@@ -60,6 +60,7 @@ public sealed class DiskHoldTests : RequestHandlerFixture
     [TestCase("7:1 50\n", "7:1 rbps=max wbps=max riops=max wiops=50\n", false)]
     [TestCase("7:10 5\n", "7:10 rbps=max wbps=max riops=max wiops=5\n", false)]
     [TestCase("", "", false)]
+    [Slow]
     public void Check_OfAThrottle_BelievesOnlyTheKernel(string ofVersion1, string ofVersion2, bool holds)
     {
         var limit = MakeLimitFile("iops");

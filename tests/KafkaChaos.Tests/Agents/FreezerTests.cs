@@ -29,6 +29,7 @@ public sealed class FreezerTests
 
     [TestCase(1)]
     [TestCase(11)]
+    [Slow]
     public void WhatDoesNotFreezeIsLetGoAndAskedAgain(int attempts)
     {
         _machine.Stick(One, attempts);

@@ -12,6 +12,7 @@ internal sealed class PromQlDialectTests
     [TestCase("max_over_time(x[5m:1.5] offset -30)", "max_over_time(x[5m:1500ms] offset -30000ms)")]
     [TestCase("predict_linear(x[1h], 4h)", "predict_linear(x[1h], 14400)")]
     [TestCase("double_exponential_smoothing(x[1h], 0.5, 0.5)", "holt_winters(x[1h], 0.5, 0.5)")]
+    [Slow]
     public void Rule_InNewerSyntax_IsWrittenForPrometheus2(string expression, string expected)
     {
         var text = $"groups: [{{ name: g, rules: [{{ alert: A, expr: '{expression}' }}] }}]";

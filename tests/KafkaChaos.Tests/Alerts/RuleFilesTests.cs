@@ -87,6 +87,7 @@ public sealed class RuleFilesTests
     [TestCase("~")]
     [TestCase("a: b # c")]
     [TestCase("\"two\"\\nlines\\t'")]
+    [Slow]
     public void ALabelStaysTheTextThatItWas(string value)
     {
         var written = RuleText.Of(Read($"groups: [{{ name: a, rules: [{{ alert: B, expr: up, labels: {{ c: \"{value.Replace("\"", "\\\"", StringComparison.Ordinal)}\" }} }}] }}]"));

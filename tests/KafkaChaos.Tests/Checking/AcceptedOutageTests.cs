@@ -62,7 +62,7 @@ internal sealed class AcceptedOutageTests
         Availability(Down(Annex, 12, 22).HoldRecords(12, 23), new(Unit.Domain, "annex", PlaceHarm.Outage)),
         Is.EqualTo(Verdict.Failed));
 
-    [Test]
+    [Test, Slow]
     public void Pause_ANodeOfTheSiteNeverComesBack_Fails()
     {
         var story = Down(Main, 12, 22).HoldRecords(12, 23);

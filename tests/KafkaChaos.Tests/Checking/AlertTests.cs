@@ -22,7 +22,7 @@ public sealed class AlertTests
     [Test]
     public void ARunThatNobodyWatchedHasNoSuchFinding() => Assert.That(new Story().Judge().Findings.Where(finding => finding.Property == "alerts"), Is.Empty);
 
-    [Test]
+    [Test, Slow]
     public void ADeadAlertIsToldOnceAndOneOfStrangeThingsNever()
     {
         var findings = Watched(Raised("Volumes", 6, 6, null)).Judge().Findings.Where(finding => finding.Alerts is not null).SelectMany(finding => finding.Alerts!).ToList();

@@ -120,7 +120,7 @@ internal sealed class AvailabilityTests
         Assert.That(story.Find("availability").Verdict, Is.EqualTo(Verdict.Failed));
     }
 
-    [Test]
+    [Test, Slow]
     public void AClientThatGaveUpIsAnOutageUntilTheNextOneIsGivenARecord()
     {
         var story = Stalled(S(28), S(43));

@@ -22,7 +22,7 @@ public sealed partial class ChecksPageTests
     private static string Document { get; } =
         File.ReadAllText(Path.Combine(Repository.Root, "harness", "KafkaChaos", "Workloads", "README.md"));
 
-    [Test]
+    [Test, Slow]
     public async Task Catalog_EveryRow_JudgesSomeRun()
     {
         var story = new Story().Transact().Consume().KeepApart().CompareZnodes().CompareReplicas().CompeteForLocks().DamageLog();

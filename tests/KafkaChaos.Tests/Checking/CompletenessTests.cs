@@ -45,7 +45,7 @@ public sealed class CompletenessTests
         }
     }
 
-    [Test]
+    [Test, Slow]
     public void WithoutAllLinesOfAKindItIsInconclusive()
     {
         var events = Declared(Whole.History);

@@ -29,6 +29,7 @@ public sealed class ConsumedReferenceTests
     };
 
     [Seeded(20261129)]
+    [Slow]
     public void TheCheckersAgreeWithBruteForceOnSmallRandomHistories(int seed)
     {
         var random = new Random(seed);

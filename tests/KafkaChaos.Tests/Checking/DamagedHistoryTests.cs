@@ -22,6 +22,7 @@ public sealed class DamagedHistoryTests
     public void Remove() => File.Delete(_path);
 
     [Seeded(1)]
+    [Slow]
     public void AHistoryWithBytesCutOutNeverPassesWithOtherAcknowledgedRecords(int? seed)
     {
         var story = new Story(interval: 2);
@@ -32,6 +33,7 @@ public sealed class DamagedHistoryTests
     }
 
     [Seeded(1)]
+    [Slow]
     public void AHistoryWithALineRemovedNeverPassesWithOtherAcknowledgedRecords(int? seed)
     {
         // Later formats notice every missing line.
@@ -42,6 +44,7 @@ public sealed class DamagedHistoryTests
     }
 
     [Seeded(1)]
+    [Slow]
     public void AHistoryWithTwoLinesSwappedIsRefusedUnlessTheyAreOfOneMomentOrByTheWallClock(int? seed)
     {
         var events = new Story(interval: 2).Consume().History.Events;

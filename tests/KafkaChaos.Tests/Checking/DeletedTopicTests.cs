@@ -11,6 +11,7 @@ internal sealed class DeletedTopicTests
 {
     [TestCase("topics-deleted-kraft")]
     [TestCase("topics-deleted")]
+    [Slow]
     public async Task Run_WhoseOwnTopicsWereDeleted_IsInconclusiveAndBlamesNoRelease(string name)
     {
         var judgement = (await ReadAsync(name)).Judge();

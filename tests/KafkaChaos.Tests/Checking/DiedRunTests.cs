@@ -7,6 +7,7 @@ namespace KafkaChaos.Tests.Checking;
 public sealed class DiedRunTests
 {
     [Test, BothTiers]
+    [Slow]
     public void HistoryThatPasses_CutOffAnywhere_IsInconclusive()
     {
         var story = new Story();

@@ -44,7 +44,7 @@ public sealed class FaultTests
     [Test]
     public void AKillWithNoAgentByTheUsersWishSaysNothingOfOne() => Assert.That(new Story().Find("bite").Statement, Does.Not.Contain("agent"));
 
-    [Test]
+    [Test, Slow]
     public void AFaultThatDidNotBiteIsInconclusive()
     {
         (string Words, Action<Story> Spoil)[] cases =

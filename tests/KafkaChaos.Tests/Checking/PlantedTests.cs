@@ -170,13 +170,14 @@ public sealed class PlantedTests
     ];
 
     [Seeded(1), BothTiers]
+    [Slow]
     public void ExactlyTheCheckerOfAPlantedAnomalyObjects(int? given)
     {
         var cases = Gen.Choose(0, Anomalies.Length - 1).SelectMany(kind => Gen.Choose(0, int.MaxValue).Select(seed => (Kind: kind, Seed: seed))).ToArbitrary();
         Prop.ForAll(cases, one => Objects(one.Kind, one.Seed)).Check(RandomCases.ForFsCheck(Cases, given));
     }
 
-    [Test]
+    [Test, Slow]
     public void EveryKindOfAnomalyIsFoundAtLeastOnce()
     {
         for (var kind = 0; kind < Anomalies.Length; kind++)

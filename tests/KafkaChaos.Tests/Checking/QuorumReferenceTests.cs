@@ -14,6 +14,7 @@ public sealed class QuorumReferenceTests
     private static readonly Scenario Scenario = new Story(2).Scenario;
 
     [Seeded(20261127)]
+    [Slow]
     public void TheCheckersAgreeWithBruteForceOnSmallRandomHistories(int seed)
     {
         var random = new Random(seed);
@@ -92,6 +93,7 @@ public sealed class QuorumReferenceTests
 
     /// <summary>A read of a session must show no less than any of its own requests that had ended when it began, and a version has one value.</summary>
     [Seeded(20261129)]
+    [Slow]
     public void SessionReadsAgreeWithBruteForceOnSmallRandomHistories(int seed)
     {
         var random = new Random(seed);

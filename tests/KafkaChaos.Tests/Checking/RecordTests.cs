@@ -94,7 +94,7 @@ public sealed class RecordTests
         }
     }
 
-    [Test]
+    [Test, Slow]
     public void AReadThatDoubtsOnlyWhatItDidNotReachProvesWhatItWentPast()
     {
         Action<Story>[] doubts =

@@ -91,7 +91,7 @@ internal sealed class RecordingTests
         Assert.That(finding.Evidence.Single().Lines!.Select(line => story.History.Events.ElementAt((int)line - 1)).OfType<SendOperation>().Count(), Is.EqualTo(2));
     }
 
-    [Test]
+    [Test, Slow]
     public void WritesOfTheProbeThatAreMissingDoNotHideALossOfTheirs()
     {
         const string Member = "zookeeper-b-1";

@@ -17,6 +17,7 @@ public sealed class ReferenceTests
     private static readonly Scenario Scenario = new Story(2).Scenario;
 
     [Seeded(20261122)]
+    [Slow]
     public void TheCheckersAgreeWithBruteForceOnSmallRandomHistories(int seed)
     {
         var random = new Random(seed);

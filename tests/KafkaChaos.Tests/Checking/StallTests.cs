@@ -138,7 +138,7 @@ internal sealed class StallTests
         Assert.That(SpreadRun.Of(run)!.Pause, Is.EqualTo(pause));
     }
 
-    [Test]
+    [Test, Slow]
     public void ThreeNumbers_InEveryReport_AreTheSame()
     {
         const string Numbers = "Records lost: 0 of 222. Longest stall: writing 7 s, reading not measured.";

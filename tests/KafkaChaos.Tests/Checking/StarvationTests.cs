@@ -145,6 +145,7 @@ internal sealed class StarvationTests
     private static IEnumerable<int> Seeds => Enumerable.Range(1, RandomCases.Of(200));
 
     [TestCaseSource(nameof(Seeds)), BothTiers]
+    [Slow]
     public void ItNeverMakesAnythingPassAndExcusesNothingButTimes(int seed)
     {
         var random = new Random(seed);

@@ -46,6 +46,7 @@ internal sealed class UntestedTests
         Assert.That(Missed(PauseOfEmptyBroker().Consume(), Stated[key]), Has.Some.EndsWith($" expect.{key}."));
 
     [TestCaseSource(nameof(KeysThatALostZoneTests))]
+    [Slow]
     public void Expectation_ZoneOfAllLeadersIsLost_IsTested(string key) =>
         Assert.That(Missed(new Story().Consume(), Stated[key]), Is.Empty);
 

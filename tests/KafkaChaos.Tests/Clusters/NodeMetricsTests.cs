@@ -69,6 +69,7 @@ public sealed class NodeMetricsTests
     [TestCase("3.6.4", "zookeeper-3.6.4.jar", false)]
     [TestCase("3.5.10", "zookeeper-3.5.10.jar", true)]
     [Platform(Exclude = "Win")]
+    [Slow]
     public async Task TeamsProvider_InARehearsal_IsLeftOutOnlyIfTheReleaseWouldMissItsJar(string version, string jar, bool isKept)
     {
         const string Line = "metricsProvider.className=org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider";

@@ -35,7 +35,7 @@ internal sealed class OwnSettingTests
         Assert.That(NodeConfiguration.SettingsOf(topology.Brokers.First(), topology)[Wait], Is.EqualTo($"{milliseconds}"));
     }
 
-    [Test]
+    [Test, Slow]
     public void Import_OfAWaitForZooKeeper_KeepsIt()
     {
         var files = Enumerable.Range(1, 3).Select(id =>

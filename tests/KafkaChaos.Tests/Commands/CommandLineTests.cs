@@ -78,6 +78,7 @@ public sealed class CommandLineTests
         Assert.That(UsageErrors.Of(Parse(line)).Single(), Does.EndWith(error));
 
     [TestCaseSource(nameof(Commands))]
+    [Slow]
     public void Parse_AnyOptionWithAWrongOrMissingValue_DoesNotThrow(string name)
     {
         foreach (var option in CommandNamed(name).Options)

@@ -87,6 +87,7 @@ internal sealed class DefectCountTests
     [TestCase("kafka-16310", "3.6.0 3.9.2", "software")]
     [TestCase("kafka-20254", "3.9.2 4.3.1", "finalized")]
     [TestCase("kafka-16222", "3.9.2", "KRaft")]
+    [Slow]
     public void Scenario_OfARegression_HasItsReleasesAndEndsAfterItsStage(string name, string releases, string end)
     {
         var scenario = Find(name).ReadScenario().Required;
@@ -137,6 +138,7 @@ internal sealed class DefectCountTests
 
     // On any other image, the bug would never act.
     [TestCaseSource(nameof(Names))]
+    [Slow]
     public void Scenario_OfEveryDefect_RunsItsReleaseWithTheBugOn(string name)
     {
         var defect = Find(name);

@@ -64,6 +64,7 @@ internal sealed class ReleaseLoadTests
     [TestCase("acls-lost", typeof(WatchesRestored), "watches")]
     [TestCase("watches-lost", typeof(AclsRead), "znode-acls")]
     [TestCase("watches-lost", typeof(NodeProcess), "znode-acls")]
+    [Slow]
     public async Task Check_WithoutItsEvents_IsInconclusive(string defect, Type leftOut, string check)
     {
         var run = await ReadAsync(defect);

@@ -134,7 +134,7 @@ public sealed class RecorderTests
         Assert.That((await HistoryReader.ReadAsync(_path, CancellationToken.None)).Of<HarnessLag>().Count(), Is.EqualTo(10_000));
     }
 
-    [Test]
+    [Test, Slow]
     public async Task WhatIsWrittenWhileOthersRecordIsWhatMemoryHas()
     {
         await using var recorder = new Recorder(_path);

@@ -199,7 +199,7 @@ public sealed class UntrustedHistoryTests
         Assert.That(await ReadAsync($"{Start}\n{At(4_400)}\n{process}\n{At(4_400)}\n{At(4_500)}\n"), Has.Count.EqualTo(5));
     }
 
-    [Test]
+    [Test, Slow]
     public async Task ALineMayBeLongerThanTheBufferAndNotWithoutEnd()
     {
         var text = new string('x', 1_000_000);

@@ -50,6 +50,7 @@ public sealed class ClientPropertiesTests
     [TestCase("pkcs12")]
     [TestCase("jks")]
     [TestCase("pem")]
+    [Slow]
     public void ATruststoreIsReadInEachOfItsFormats(string format)
     {
         using var key = RSA.Create(2048);

@@ -49,6 +49,7 @@ internal sealed class EveryFormatTests
 
     [Seeded(20270104)]
     [BothTiers]
+    [Slow]
     public void Answers_AfterOneEditInEachFormat_AreTheSame(int seed)
     {
         var random = new Random(seed);

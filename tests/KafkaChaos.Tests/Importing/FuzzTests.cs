@@ -21,6 +21,7 @@ public sealed partial class FuzzTests
     ];
 
     [Seeded(20261223)]
+    [Slow]
     public void AnyFileIsImportedOrRefused(int seed)
     {
         var random = new Random(seed);

@@ -229,6 +229,7 @@ internal sealed class LayerTests
 
     [TestCase("data.json", 0)]
     [TestCase("rendered.yaml", 1)]
+    [Slow]
     public void Import_HugeFile_IsReadOnlyIfItHasAResource(string name, int topics)
     {
         var text = $"# Kafka\n{string.Concat(Enumerable.Repeat($"# {new string('x', 1000)}\n", 5000))}";

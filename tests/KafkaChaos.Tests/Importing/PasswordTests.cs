@@ -24,6 +24,7 @@ internal sealed class PasswordTests
     [TestCase("hosts", "[kafka]\nk1 kafka_password:VALUE==\n")]
     [TestCase("server.properties", "broker.id=1\nzookeeper.connect=z:2181\nssl.key.password=VALUE\n")]
     [TestCase("main.tf", "resource \"aws_msk_cluster\" \"x\" {\n  number_of_broker_nodes = 3\n  password = \"VALUE\"\n}\n")]
+    [Slow]
     public void Import_PasswordWithAnySign_RepeatsNoPartOfIt(string name, string text)
     {
         var passwords = Signs.SelectMany(sign =>

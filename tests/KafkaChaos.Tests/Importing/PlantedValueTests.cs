@@ -114,6 +114,7 @@ public sealed class PlantedValueTests
     }
 
     [Seeded(20261229)]
+    [Slow]
     public void Plan_UnsafeValueWhereNoReaderLooks_NeverPassesAndNamesTheLine(int seed) =>
         ForPlanted(seed, [.. Values.Select(value => (value.Name, value.Unsafe))], (found, place, story) =>
         {
@@ -125,6 +126,7 @@ public sealed class PlantedValueTests
         });
 
     [Seeded(20261229)]
+    [Slow]
     public void Plan_HarmlessValueWhereNoReaderLooks_NeedsNoConfirmation(int seed) => ForPlanted(
         seed,
         [.. Values.Where(value => value.Harmless is not null).Select(value => (value.Name, value.Harmless!))],

@@ -75,6 +75,7 @@ internal sealed class PullRequestTests
     [TestCase("topics/changelog.yaml")]
     [TestCase("topics/audit.log.yaml")]
     [TestCase(".k8s/topic.yaml")]
+    [Slow]
     public void MustSurvive_TopicUnderAnyWord_IsRead(string path)
     {
         var namesake = ("dev/cluster.yaml", SpreadStrimzi());
@@ -87,6 +88,7 @@ internal sealed class PullRequestTests
     }
 
     [TestCaseSource(nameof(UnreadTexts))]
+    [Slow]
     public void MustSurvive_TopicThatNoReaderTakes_IsNamedUntilItIsExcluded(string path, string text)
     {
         var given = After(WithTopics, (path, text));

@@ -76,6 +76,7 @@ internal sealed class RoleRepositoryTests
     [TestCase(StreamTasks, "", "- shell: kafka-configs.sh --alter --topic clicks --add-config min.insync.replicas=1\n  when: late")]
     [TestCase(StreamTasks, "", "- set_fact: { streams: [] }")]
     [TestCase(Variables, "", "other_topics: [{ name: scratch, replication_factor: 1 }]")]
+    [Slow]
     public void Topics_ThatOnlyARunKnows_AreUnconfirmed(string file, string old, string fresh) =>
         Assert.That(Read(Files.With(file, old, fresh)).Survival.Answer, Is.EqualTo(Answer.Conditional));
 
@@ -89,6 +90,7 @@ internal sealed class RoleRepositoryTests
     [TestCase(Site, "[keeper]", "[keeper]\n  vars: { reckless: true }", ExpectedResult = "false")]
     [TestCase(Site, "[broker,", "[{ role: broker, reckless: true },", ExpectedResult = "true")]
     [TestCase(BrokerTasks, "", "  vars: { reckless: true }", ExpectedResult = "true")]
+    [Slow]
     public string? Variable_InAnyPlace_CountsIfAnsibleLoadsIt(string file, string old, string fresh)
     {
         var found = Read(Files.With(file, old, fresh));
@@ -107,6 +109,7 @@ internal sealed class RoleRepositoryTests
     [TestCase(Site, "", $"- hosts: brokers\n  vars: {{ reckless: true }}\n{Plays}")]
     [TestCase(Variables, "", "reckless: '{{ reckless }}'")]
     [TestCase("deploy.sh", "", "ansible-playbook -i inventories/live/hosts.ini plays/site.yml -e reckless=true")]
+    [Slow]
     public void Variable_ThatARunMayGetInAnotherWay_IsUnconfirmed(string file, string old, string fresh) =>
         Assert.That(Read(Files.With(file, old, fresh)).Unconfirmed, Has.Some.Contains("unclean").Or.Some.Contains("reckless"));
 
@@ -117,6 +120,7 @@ internal sealed class RoleRepositoryTests
     [TestCase("number=2 ", "number=2\u00A0", "hosts.ini:7 was not read")]
     [TestCase("kafka_version=", "kafka_version: ", "hosts.ini:10 was not read")]
     [TestCase("", "tuning={'a': 1,\u00A0'min.insync.replicas': 1}", Minimum)]
+    [Slow]
     public void Inventory_WithAMistake_IsUnconfirmed(string old, string fresh, string text) =>
         Assert.That(Read(Files.With(Hosts, old, fresh)).Unconfirmed, Has.Some.Contains(text));
 

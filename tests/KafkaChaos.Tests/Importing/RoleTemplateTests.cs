@@ -59,6 +59,7 @@ internal sealed class RoleTemplateTests
     [TestCase("{% filter lower %}\n" + OwnMinimum + "\n{% endfilter %}")]
     [TestCase("{% if lax %}\n" + OwnMinimum)]
     [TestCase("{% for a in range(999) %}{% for b in range(999) %}{% endfor %}{% endfor %}\n" + OwnMinimum)]
+    [Slow]
     public void Setting_ThatTheTemplateMayWriteInAnotherWay_IsUnconfirmed(string lines)
     {
         var imported = Cluster(lines);

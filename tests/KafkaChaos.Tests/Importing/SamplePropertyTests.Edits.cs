@@ -35,6 +35,7 @@ public sealed partial class SamplePropertyTests
         .Select(sample => sample with { Files = [.. sample.Files.Select(file => ($"prod/{file.Name}", file.Text))] });
 
     [Seeded(20270101)]
+    [Slow]
     public void MustSurvive_FewerNodesOrAWeakerRule_NeverPassesInSilence(int seed)
     {
         using var all = Assert.EnterMultipleScope();
@@ -56,6 +57,7 @@ public sealed partial class SamplePropertyTests
     }
 
     [Seeded(20270101)]
+    [Slow]
     public void MustSurvive_NewTopicUnderARandomPath_PassesOnlyIfItIsHarmless(int seed)
     {
         var random = new Random(seed);

@@ -39,6 +39,7 @@ public sealed partial class SamplePropertyTests
 
     [Seeded(20261230)]
     [BothTiers]
+    [Slow]
     public void MustSurvive_SplitIntoLayers_StaysOrDoesNotTell(int seed)
     {
         var layers = new SampleLayers(new Random(seed));
@@ -60,6 +61,7 @@ public sealed partial class SamplePropertyTests
 
     [Seeded(20261230)]
     [BothTiers]
+    [Slow]
     public void MustSurvive_OneValueUnreadable_StaysOnlyIfNoValueChangesIt(int seed)
     {
         var random = new Random(seed);
@@ -88,7 +90,7 @@ public sealed partial class SamplePropertyTests
         Assert.That(outcomes, Is.SupersetOf([Answer.No, Answer.Conditional]));
     }
 
-    [Test]
+    [Test, Slow]
     public void Plan_UnrelatedFilesAdded_ChangesOnlyTheirCount()
     {
         foreach (var sample in Decided.DistinctBy(sample => sample.Name))
@@ -103,7 +105,7 @@ public sealed partial class SamplePropertyTests
             FolderName().Replace(string.Join('\n', [found.Result.Text, .. found.Brief, .. new DecidingTable(found.Topology, found.Result.Origins).All().Quote(), .. found.Remarks]), "");
     }
 
-    [Test]
+    [Test, Slow]
     public void Plan_TopologyOfInitBesideTheFiles_ChangesNothing()
     {
         foreach (var sample in Decided.DistinctBy(sample => sample.Name))

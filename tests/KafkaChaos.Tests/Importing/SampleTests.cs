@@ -40,6 +40,7 @@ public sealed class SampleTests
     [TestCase("strimzi-kraft-rack", "cluster.yaml topic.yaml", "zones")]
     [TestCase("strimzi-pool-per-zone", "kafka.yaml", "zones zookeeper-version")]
     [TestCase("strimzi-zookeeper", "kafka.yaml", "zones zookeeper-version")]
+    [Slow]
     public void EachSampleBecomesTheTopologyThatItMeans(string sample, string files, string open)
     {
         var folder = Path.Combine(Folder, sample);

@@ -100,7 +100,7 @@ internal sealed class UserPortTests(bool isLinked)
         Assert.That(reset!.SocketErrorCode, Is.EqualTo(SocketError.ConnectionReset));
     }
 
-    [Test]
+    [Test, Slow]
     public async Task Client_OfAnUnresponsiveServer_WaitsAndHoldsUpNoOther(CancellationToken cancellationToken)
     {
         using var frozen = new EchoServer(isFrozen: true);

@@ -55,7 +55,7 @@ public sealed class ErasureTests : AgentFixture
         Assert.That(Paper.Recorded<VoterErased>().Single().Node, Is.EqualTo(Voter));
     }
 
-    [Test]
+    [Test, Slow]
     public async Task Erasure_ThatTheNodeSkips_FailsTheStep()
     {
         await DoAsync(Fault.Kill, Voter);

@@ -12,6 +12,7 @@ public sealed class ReassignmentWaitTests
 {
     [TestCase(-1, "kafka-c-1", "__consumer_offsets/1 has no leader, and is only on kafka-c-1")]
     [TestCase(3, "kafka-a-1", "__consumer_offsets/1 is to move to kafka-a-1, which is down")]
+    [Slow]
     public async Task Reassignment_NobodyCanCopyAPartition_FailsWithARemedy(int leader, string stopped, string why)
     {
         using var znodes = new PaperZnodes();

@@ -22,6 +22,7 @@ internal sealed class StoredMoveTests
     [TestCase(SecondEnsemble, BatchOutcome.Damaged)]
     [TestCase(LostSite, BatchOutcome.Damaged)]
     [TestCase($"{LostSite}-kraft", BatchOutcome.Damaged)]
+    [Slow]
     public async Task Run_AsItWasRecorded_GetsItsOutcome(string name, BatchOutcome outcome)
     {
         var judgement = (await ReadAsync(name)).Judge();
@@ -73,6 +74,7 @@ internal sealed class StoredMoveTests
     [TestCase(WholeWay)]
     [TestCase(Reassignment)]
     [TestCase(LostSite)]
+    [Slow]
     public async Task Run_ThatLostARecordOfBeforeTheMove_Fails(string name)
     {
         var run = Changed(await ReadAsync(name), change =>
@@ -153,6 +155,7 @@ internal sealed class StoredMoveTests
     [TestCase(8, 8, 0.1)]
     [TestCase(9, 10, 8.3)]
     [TestCase(11, 12, 16.7)]
+    [Slow]
     public async Task Pause_ThatBeginsWithTheNextStage_CountsOnlyThere(int first, int last, double seconds)
     {
         var runs = new RehearsedRuns(new Dictionary<string, RecordedRun> { [WholeWay] = await ReadAsync(WholeWay) });

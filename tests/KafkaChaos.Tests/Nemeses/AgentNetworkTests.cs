@@ -99,7 +99,7 @@ internal sealed class AgentNetworkTests : AgentFixture
         Assert.That(string.Join(", ", Kinds()), Is.EqualTo(taken));
     }
 
-    [Test]
+    [Test, Slow]
     public async Task TowardSomeNodesOnlyTheirPacketsAreSlowAndWhoMeetsNotAllOfItIsNotWaitedForLong()
     {
         // The loss has met no packet of the other one, the limit has.
@@ -114,7 +114,7 @@ internal sealed class AgentNetworkTests : AgentFixture
         Assert.That(Paper.Recorded<AgentActed>()[^1].Commands, Is.EqualTo((string[])["count-packets", "count-limited"]), "of many looks the last");
     }
 
-    [Test]
+    [Test, Slow]
     public async Task WhoHasNothingToSayToThoseOthersIsSlowWithoutAPacket()
     {
         Paper.Agent.Met = (_, _) => new(0, 0, 0);
@@ -122,7 +122,7 @@ internal sealed class AgentNetworkTests : AgentFixture
         Assert.That(Applied(Fault.Slow), Is.EqualTo((string[])["zookeeper-a-1: its network rules are in place; no packet was affected so far"]));
     }
 
-    [Test]
+    [Test, Slow]
     public async Task IsolationFromClients_OfABrokerWithoutAny_LetsTheRunGoOn()
     {
         Paper.Agent.Met = (_, _) => new(0, 0, 0);

@@ -14,7 +14,7 @@ public sealed class DiskInjectorTests : AgentFixture
 
     private static readonly FaultOptions.FileDamage EmptyLog = new(DataFile.Log, FileChoice.Newest, DamageKind.Empty);
 
-    [Test]
+    [Test, Slow]
     public async Task Stall_NodeHasNothingToWrite_IsProvedByAWriteFromItsContainer()
     {
         Paper.Engine.Refuse($"POST /containers/{Voter}/exec", 500, "nothing runs on paper");

@@ -96,7 +96,7 @@ public sealed class EngineRefusalTests
         Assert.That(_paper.Recorded<FaultFailed>().Single().ExitCode, Is.EqualTo(1));
     }
 
-    [Test]
+    [Test, Slow]
     public async Task ABrokerIsStartedAgainWhileItsLastSessionStandsAndOnlyOnceMoreAfterAnotherError()
     {
         await DoAsync(Fault.Kill, "kafka-a-1");

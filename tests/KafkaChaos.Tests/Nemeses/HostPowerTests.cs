@@ -29,6 +29,7 @@ public sealed class HostPowerTests
 
     [Test]
     [CancelAfter(60_000)]
+    [Slow]
     public async Task ItsEngineFallsSilentAndAnswersAgain(CancellationToken token)
     {
         await using var paper = new PaperDocker();
@@ -57,6 +58,7 @@ public sealed class HostPowerTests
 
     [Test]
     [CancelAfter(60_000)]
+    [Slow]
     public async Task OneThatIsShutDownInOrderHasNotLostItsPower(CancellationToken token)
     {
         await using var paper = new PaperDocker();
@@ -71,6 +73,7 @@ public sealed class HostPowerTests
 
     [Test]
     [CancelAfter(60_000)]
+    [Slow]
     public async Task ItGetsItsPowerBackAtTheEndOfTheRun(CancellationToken token)
     {
         await using var paper = new PaperDocker();

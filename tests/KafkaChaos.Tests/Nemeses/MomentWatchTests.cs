@@ -44,7 +44,7 @@ internal sealed class MomentWatchTests : IAsyncDisposable
         Assert.That(_cluster.Recorded<FaultRequested>().Select(request => request.Step), Is.EqualTo([0, 1, Nemesis.Undo, 3]));
     }
 
-    [Test]
+    [Test, Slow]
     public async Task Moment_ThatCameOnlyBeforeTheLastStep_NeverCameAndItsFaultIsLeftOut()
     {
         _cluster[Second].Say(Begins);
@@ -56,11 +56,11 @@ internal sealed class MomentWatchTests : IAsyncDisposable
         Assert.That(_cluster.Recorder.Snapshot().Faults.Skipped, Is.EquivalentTo([1, 2]));
     }
 
-    [Test]
+    [Test, Slow]
     public async Task Moment_ThatNeverComesOutsideOfARound_EndsTheSteps() => await Assert.ThrowsAsync<WaitException>(
         () => RunAsync(At(new Condition.NamedMoment("election"), Short)));
 
-    [Test]
+    [Test, Slow]
     public async Task Moment_OfAnotherNodeThanTheNamedOne_DoesNotCount()
     {
         SayAtFirstRequest(Begins);
@@ -90,6 +90,7 @@ internal sealed class MomentWatchTests : IAsyncDisposable
 
     [TestCase(2, ExpectedResult = true)]
     [TestCase(1, ExpectedResult = false, Description = "It led before, and only its epoch is new.")]
+    [Slow]
     public async Task<bool> FirstWrite_OfAPartition_CountsOnlyUnderANewLeader(int oldLeader)
     {
         var recorder = _cluster.Recorder;
@@ -105,7 +106,7 @@ internal sealed class MomentWatchTests : IAsyncDisposable
         return waiting.IsCompletedSuccessfully && (await waiting).At == written;
     }
 
-    [Test]
+    [Test, Slow]
     public async Task Start_WithWaitNothing_LetsTheNextStepKillTheStartingNode()
     {
         // No broker on paper ever gets ready, so a step that waited for it would time out.

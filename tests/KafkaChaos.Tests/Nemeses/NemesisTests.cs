@@ -47,7 +47,7 @@ public sealed class NemesisTests
         Assert.That(_paper.Recorded<FaultRequested>(), Has.Count.EqualTo(1));
     }
 
-    [Test]
+    [Test, Slow]
     public async Task ARoleThatNobodyHoldsIsLookedUpAgainUntilSomebodyDoes()
     {
         _paper.Leader = null;
@@ -60,7 +60,7 @@ public sealed class NemesisTests
         Assert.That(_paper.Recorded<FaultRequested>().Single().Nodes, Is.EqualTo((string[])["zookeeper-c-1"]));
     }
 
-    [Test]
+    [Test, Slow]
     public async Task ARoleThatNobodyHoldsForTooLongEndsTheRunWithWhatEachMemberWas()
     {
         _paper.Leader = null;
@@ -70,7 +70,7 @@ public sealed class NemesisTests
             + "no ensemble member leads now: zookeeper-a-1 follower, zookeeper-b-1 follower, zookeeper-c-1 follower"));
     }
 
-    [Test]
+    [Test, Slow]
     public async Task PartitionLeader_WithoutAQuorum_IsTheOneThatWasLastSeen()
     {
         Step[] steps =
@@ -99,7 +99,7 @@ public sealed class NemesisTests
         Assert.That(_paper.Recorded<FaultRequested>().Single().Nodes, Is.EqualTo((string[])["zookeeper-b-1"]));
     }
 
-    [Test]
+    [Test, Slow]
     public async Task AnObserverThatNeverAgreesLeavesTheStepToWhoeverHoldsTheRoleThen()
     {
         await PauseTheLeaderAsync(() =>
@@ -123,6 +123,7 @@ public sealed class NemesisTests
     [TestCase(Fault.Kill, Fault.Start)]
     [TestCase(Fault.Pause, Fault.Resume)]
     [TestCase(Fault.Restart)]
+    [Slow]
     public async Task ANodeThatIsBackIsHitOnlyWhenTheObserversHaveSeenIt(params Fault[] before)
     {
         var (looks, seen) = (0, TimeSpan.MaxValue);
@@ -134,7 +135,7 @@ public sealed class NemesisTests
         Assert.That(_paper.Recorded<FaultRequested>()[^1].At, Is.GreaterThanOrEqualTo(seen));
     }
 
-    [Test]
+    [Test, Slow]
     public async Task AnObserverThatNeverSeesItBackStopsNoStep()
     {
         await PauseAfterAsync([Fault.Kill, Fault.Start], _ => false);

@@ -19,7 +19,7 @@ public sealed class RoleRecheckTests
     public async Task ARoleThatNobodyHoldsIsUnknown() =>
         Assert.That(await TakenAsync(_ => throw new FaultException("no ensemble member leads now")), Is.EqualTo((2, (bool?)null, "no ensemble member leads now")));
 
-    [Test]
+    [Test, Slow]
     public async Task ALookThatIsNotAnsweredIsUnknown() =>
         Assert.That((await TakenAsync(_ => new TaskCompletionSource<(IReadOnlyList<string>, string)>().Task)).Held, Is.Null);
 

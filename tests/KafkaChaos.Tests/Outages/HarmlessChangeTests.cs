@@ -13,6 +13,7 @@ internal sealed class HarmlessChangeTests
     private delegate Task<ChangedRun?> Change(RecordedRun run, string history, Random random);
 
     [Seeded(1)]
+    [Slow]
     public Task Verdicts_WithADelayOfOneMillisecond_StayTheSame(int seed) =>
         AssertSameVerdictsAsync(seed, RandomCases.Of(400), (run, _, random) => Task.FromResult(AddDelay(run, random)));
 
@@ -33,6 +34,7 @@ internal sealed class HarmlessChangeTests
         AssertSameVerdictsAsync(seed, RandomCases.Of(160), (run, _, random) => Task.FromResult(SplitUndo(run, random)));
 
     [Seeded(3)]
+    [Slow]
     public Task Verdicts_WithOtherNamesOfNodesAndZones_StayTheSame(int seed) => AssertSameVerdictsAsync(
         seed,
         RandomCases.Of(120),

@@ -32,6 +32,7 @@ internal sealed class NamedOutageTests
     }
 
     [TestCaseSource(nameof(OnlyWithAnOutage))]
+    [Slow]
     public async Task PrintedLine_AddedToTheScenario_PassesAndNoPartOfItIsNeedless(string name)
     {
         var run = await ReadAsync(name);
@@ -64,6 +65,7 @@ internal sealed class NamedOutageTests
     [TestCase("only-broker-restarts", "expect: { producer: { unavailable-at-most: 10m } }", Verdict.Failed)]
     [TestCase("only-broker-restarts", "expect: { may-stop: [orders], producer: { unavailable-at-most: 1s } }", Verdict.Failed)]
     [TestCase("all-brokers-lose-power", "expect: { may-stop: { quorum: true, topics: '*' } }", Verdict.Failed)]
+    [Slow]
     public async Task Expect_OfARunWithAnOutage_AllowsOnlyWhatItNames(string name, string line, Verdict verdict) =>
         Assert.That((await JudgeAsync(name, line)).Verdict, Is.EqualTo(verdict));
 
@@ -80,6 +82,7 @@ internal sealed class NamedOutageTests
     [TestCase("built-in/without-elr", "lose-the-last-replica-without-elr-kraft")]
     [TestCase("cut-clients-off-from-a-leader", "cut-clients-off-from-a-leader")]
     [TestCase("two-zones-lose-their-link", "cut-the-link-between-two-zones")]
+    [Slow]
     public async Task BuiltInScenario_ByItsStoredRun_NamesItsOutage(string name, string builtIn)
     {
         var judgement = Expecting(await ReadAsync(name), BuiltInScenarios.Read(builtIn)!.Required.Expect);

@@ -41,6 +41,7 @@ internal sealed class OutcomeRuleTests
     }
 
     [Seeded(1), BothTiers]
+    [Slow]
     public async Task SustainedOutage_WithOneMoreSuccessfulWrite_IsNoPass(int seed)
     {
         var random = new Random(seed);
@@ -71,6 +72,7 @@ internal sealed class OutcomeRuleTests
     }
 
     [Seeded(2), BothTiers]
+    [Slow]
     public async Task Failure_WhileTheHostEndsAnIdleFollowerForASecond_StaysAFailure(int seed)
     {
         var random = new Random(seed);
@@ -135,6 +137,7 @@ internal sealed class OutcomeRuleTests
     }
 
     [TestCaseSource(typeof(EveryStoredRunTests), nameof(EveryStoredRunTests.SampledHistories)), BothTiers]
+    [Slow]
     public async Task Why_OfAHeadlineAboutAnOutage_IsAboutTheSamePartition(string history)
     {
         var stored = await StoredOutages.ReadFileAsync(PathOf(history));

@@ -15,6 +15,7 @@ namespace KafkaChaos.Tests.Outages;
 internal sealed class PictureTests
 {
     [TestCaseSource(typeof(EveryStoredRunTests), nameof(EveryStoredRunTests.SampledHistories)), BothTiers]
+    [Slow]
     public async Task LanesAndLines_OfAStoredRun_AreInItsHistory(string history)
     {
         var run = await ReadAsync(history);

@@ -19,6 +19,7 @@ internal sealed class SameStoryTests
     ];
 
     [TestCaseSource(typeof(EveryStoredRunTests), nameof(EveryStoredRunTests.SampledHistories))]
+    [Slow]
     public async Task Summary_WithOtherExpectationsOrABusyMachine_TellsTheSameStallAndCause(string history)
     {
         var stored = await StoredOutages.ReadFileAsync(Path.Combine(Repository.Root, "tests", "KafkaChaos.Tests", history));

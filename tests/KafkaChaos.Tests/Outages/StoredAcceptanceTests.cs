@@ -125,6 +125,7 @@ internal sealed class StoredAcceptanceTests
     }
 
     [Test, BothTiers]
+    [Slow]
     public async Task EveryRun_WithAllHarmOfItsPlanAccepted_KeepsItsBugsAndBrokenGuarantees()
     {
         using var scope = Assert.EnterMultipleScope();
@@ -175,6 +176,7 @@ internal sealed class StoredAcceptanceTests
     }
 
     [Test, BothTiers]
+    [Slow]
     public async Task EveryRun_WithEveryPlaceAccepted_KeepsItsLossesAndItsFailedRecovery()
     {
         string[] excusable =

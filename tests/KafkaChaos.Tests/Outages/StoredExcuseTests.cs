@@ -15,6 +15,7 @@ internal sealed class StoredExcuseTests
         [ExcusedBy.HostExit, ExcusedBy.BusyMachine, ExcusedBy.NoProof, ExcusedBy.Twin];
 
     [Test, BothTiers]
+    [Slow]
     public async Task Anomalies_BesideEachExcuse_Fail()
     {
         var strict = new Expectations(Lost: None, Duplicated: None, Reordered: None);
@@ -57,6 +58,7 @@ internal sealed class StoredExcuseTests
     }
 
     [Test, BothTiers]
+    [Slow]
     public async Task Limits_BrokenWhileTheHostHasAllNodesDown_AreInconclusive()
     {
         string[] timed =

@@ -131,6 +131,7 @@ internal sealed class FollowedAdviceTests
     }
 
     [Seeded(1)]
+    [Slow]
     public void Cures_FollowedOnRandomLayouts_ImproveThePlan(int seed)
     {
         var random = new Random(seed);

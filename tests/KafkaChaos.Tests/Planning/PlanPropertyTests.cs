@@ -59,7 +59,7 @@ public sealed class PlanPropertyTests
         }
     });
 
-    [Test]
+    [Test, Slow]
     public void AnObserverNeverChangesTheQuorum() => Each((topology, acks, random) =>
     {
         var more = topology with { Nodes = [.. topology.Nodes, new Node("observer", NodeKind.ZooKeeper, 900, topology.Zones[0].Name) { Role = NodeRole.Observer }] };

@@ -66,6 +66,7 @@ internal sealed class TargetLayoutTests
     }
 
     [Seeded(1)]
+    [Slow]
     public void Target_OfRandomLayouts_SurvivesKeepsEveryNodeAndTellsEverySideEffect(int seed)
     {
         var (random, warnings) = (new Random(seed), 0);

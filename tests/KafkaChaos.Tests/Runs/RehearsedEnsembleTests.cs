@@ -29,6 +29,7 @@ internal sealed class RehearsedEnsembleTests
     ];
 
     [Seeded(7)]
+    [Slow]
     public void Servers_OfARandomEnsemble_HaveTheTeamsLinesAndOptions(int seed)
     {
         var random = new Random(seed);

@@ -43,6 +43,7 @@ internal sealed class RehearsedTopologyTests
     [TestCase("SASL_PLAINTEXT", "PLAIN", "SASL_PLAINTEXT PLAIN", "")]
     [TestCase("SASL_SSL", "GSSAPI", "SSL ", "the login by GSSAPI")]
     [TestCase("PLAINTEXT", "PLAIN", " ", "")]
+    [Slow]
     public void Login_IsTheTeams_OrIsNamedAsMissing(string protocol, string mechanisms, string login, string missing)
     {
         var topology = Of(new(

@@ -14,6 +14,7 @@ public sealed class SchemaMutationTests
         [.. Corpus.TopologyFiles.Select(File.ReadAllText), .. ((string[])[Sample.Text, Topologies.Rich, Topologies.KRaft]).Select(Topologies.FileOf)];
 
     [Seeded(Fixed)]
+    [Slow]
     public async Task TheSchemaOfScenariosAndTheReaderAgree(int seed) =>
         Assert.That(await DisagreementAsync(seed, RandomCases.Of(Mutations), Schemas.Scenario.Text, Corpus.Texts, ReadScenario), Is.Null);
 
@@ -28,6 +29,7 @@ public sealed class SchemaMutationTests
     [TestCase("\"additionalProperties\": false", "\"additionalProperties\": true", "would not see")]
     [TestCase("\"enum\": [", "\"examples\": [", "would not see")]
     [TestCase("\"required\": [\n    \"zones\"", "\"examples\": [\n    \"zones\"", "would not see")]
+    [Slow]
     public async Task ASchemaThatIsTooStrictOrTooLaxIsFound(string part, string planted, string found)
     {
         Assert.That(Schemas.Topology.Text, Does.Contain(part));

@@ -145,6 +145,7 @@ public sealed class YamlTests
     [TestCase("#")]
     [TestCase("\t")]
     [TestCase("a: b\n")]
+    [Slow]
     public Task AMebibyteOfNonsenseIsRefusedCheaply(string piece) =>
         RefusedCheaplyAsync(string.Concat(Enumerable.Repeat(piece, 1024 * 1024 / piece.Length)), "");
 

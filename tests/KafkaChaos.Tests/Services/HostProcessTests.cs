@@ -55,7 +55,7 @@ internal abstract class HostProcessTests
         Assert.That(_lines.Select(StateOf), Has.All.Null);
     }
 
-    [Test]
+    [Test, Slow]
     public async Task Stop_OfAWrapperThatEndsAtOnce_WaitsForItsChildsShutdown(CancellationToken cancellationToken)
     {
         const string Service = "trap 'sleep 1; echo flushed; exit' TERM; echo ready; while :; do sleep 600 & wait; done";

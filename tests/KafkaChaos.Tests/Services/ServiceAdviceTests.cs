@@ -16,7 +16,7 @@ internal sealed class ServiceAdviceTests
         .Where(path => path.StartsWith("Services", StringComparison.Ordinal))
         .Select(path => path.Split(Path.DirectorySeparatorChar)[1]);
 
-    [Test]
+    [Test, Slow]
     public async Task Advice_ForAStoredRun_AsksForNothingThatIsThere(
         [ValueSource(nameof(Runs))] string name, [Values] bool isStrict)
     {

@@ -119,7 +119,7 @@ internal sealed class TrackedProducerTests
         Assert.That((report.Sent, report.Unanswered, source.WaitingSince), Is.EqualTo((1L, 1L, now)));
     }
 
-    [Test]
+    [Test, Slow]
     public async Task Topic_WithAnEarlierRecordOfTheSameId_StillMissesIt()
     {
         var clients = new TrackedClients();

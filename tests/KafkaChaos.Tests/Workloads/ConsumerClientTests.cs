@@ -29,7 +29,7 @@ public sealed class ConsumerClientTests
         folder.Delete(recursive: true);
     }
 
-    [Test]
+    [Test, Slow]
     public async Task Consumer_InAGroup_RecordsItsAutomaticCommitAndThatAtTheRevoke()
     {
         var folder = Directory.CreateTempSubdirectory("kafkachaos-consumer-");

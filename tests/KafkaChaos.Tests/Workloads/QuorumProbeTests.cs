@@ -22,7 +22,7 @@ public sealed class QuorumProbeTests
     [TearDown]
     public void RemoveFolder() => Directory.Delete(_folder, recursive: true);
 
-    [Test]
+    [Test, Slow]
     public async Task ALostConnectionIsTriedAgainWhenWhatIsLeftIsRead()
     {
         var history = await WithAServerThatHangsUpAsync((probe, across) => probe.ReadAsync(across, FakeConnection.Patience, CancellationToken.None));

@@ -218,6 +218,7 @@ internal sealed class ControlsTests
     [TestCase("all-brokers-lose-power", "acks=all and log.flush.interval.messages=1")]
     [TestCase("broker-with-a-stalled-disk", "a kill of kafka-b-1")]
     [TestCase("heap-too-small-for-the-load", "twice the heap")]
+    [Slow]
     public async Task Advice_OfAResult_EditsItsScenario(string run, string label)
     {
         var first = await StoredAsync(run);

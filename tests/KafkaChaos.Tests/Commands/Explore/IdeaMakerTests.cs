@@ -24,6 +24,7 @@ public sealed class IdeaMakerTests
     private const string Ensemble = "zones: { a: &z { zookeeper: 1 }, b: *z, c: *z }" + ZooKeeper;
 
     [Seeded(90417)]
+    [Slow]
     public void Seeds_OnAnyLayout_GiveValidScenariosWithBoundedShutdowns(int seed)
     {
         var seeds = Enumerable.Range(seed, RandomCases.Of(320));
@@ -40,7 +41,7 @@ public sealed class IdeaMakerTests
         }
     }
 
-    [Test]
+    [Test, Slow]
     public void Seeds_OnLayoutsThatPermitThem_HaveEveryFault()
     {
         var scenarios = Scenarios(WithSpares, 400).Concat(Scenarios(OneZone, 100, "4.3.1"));
@@ -52,7 +53,7 @@ public sealed class IdeaMakerTests
         Assert.That(faults, Is.EquivalentTo(Enum.GetValues<Fault>().Except([Fault.Migrate, Fault.ElectLeaders])));
     }
 
-    [Test]
+    [Test, Slow]
     public void Seeds_OnLayoutsThatHaveThem_AimAtEveryMomentAndWaitForNoUndoBeforeIt()
     {
         var aimed = (
@@ -67,7 +68,7 @@ public sealed class IdeaMakerTests
             Is.Not.Empty.And.All.TypeOf<FaultOptions.Unawaited>());
     }
 
-    [Test]
+    [Test, Slow]
     public void Seeds_Mostly_HaveConsumersInGroups() => Assert.That(
         Scenarios(Stock, 100).Count(scenario => scenario.Load!.Consumers.Any(consumer => consumer.Group is not null)),
         Is.GreaterThan(70));

@@ -52,7 +52,7 @@ internal sealed class EveryEditTests
         Assert.That(unseen.ToList(), Is.Empty);
     }
 
-    [Test]
+    [Test, Slow]
     public void Edit_HarmlessOrUnrelated_KeepsTheGateOpen([ValueSource(nameof(Formats))] string format)
     {
         using var cluster = new SoundCluster(format);
@@ -70,7 +70,7 @@ internal sealed class EveryEditTests
         Assert.That(stopped.ToList(), Is.Empty);
     }
 
-    [Test]
+    [Test, Slow]
     public void Snapshot_AfterANewPassword_IsTheSame([Values("compose", "statefulset", "ansible")] string format)
     {
         using var cluster = new SoundCluster(format);
@@ -86,6 +86,7 @@ internal sealed class EveryEditTests
     [TestCase("strimzi", "kind: ScaledObject", "spec: { scaleTargetRef: { kind: KafkaNodePool, name: main } }")]
     [TestCase("strimzi", "kind: ResourceQuota", "spec: { hard: { pods: 1 } }")]
     [TestCase("helm", "kind: CronJob", "spec: { command: 'kubectl delete pvc data-bus-kafka-controller-0' }")]
+    [Slow]
     public void Resource_NewInAnotherFolder_ThatActsOnTheCluster_IsNamed(string format, string kind, string spec)
     {
         using var cluster = new SoundCluster(format);
@@ -100,6 +101,7 @@ internal sealed class EveryEditTests
     [TestCase("    restart: always\n", "", false)]
     [TestCase("120s", "1s", false)]
     [TestCase("data4:", "data3:", false)]
+    [Slow]
     public void Broker_New_PassesOnlyIfItIsLikeTheOthers(string text, string instead, bool passes)
     {
         const string Roles = "      KAFKA_PROCESS_ROLES: broker\n      KAFKA_LISTENERS: PLAINTEXT://:9092\n";
@@ -140,6 +142,7 @@ internal sealed class EveryEditTests
     [TestCase("memory: 8Gi", "memory: 5Gi")]
     [TestCase("size: 100Gi", "size: 50Gi")]
     [TestCase("version: 3.9.1", "version: 3.7.1")]
+    [Slow]
     public void Value_OfAHarmlessKindButOutOfItsRange_IsNamedWithItsLine(string text, string instead)
     {
         using var cluster = new SoundCluster("strimzi");
@@ -156,6 +159,7 @@ internal sealed class EveryEditTests
     [TestCase("compose", "ops/move.json", "", """{"version":1,"partitions":[{"topic":"parcels","partition":0,"replicas":[1]}]}""")]
     [TestCase("compose", "Makefile", "", "deploy:\n\tdocker compose down -v\n")]
     [TestCase("statefulset", "ops/night.sh", "", "kubectl scale statefulset --all --replicas=2\n")]
+    [Slow]
     public void Edit_ThatHarmsOutsideTheNodesFiles_IsNamed(string format, string file, string text, string instead)
     {
         using var cluster = new SoundCluster(format);

@@ -86,6 +86,7 @@ internal sealed class MoveBatchTests
     [TestCase(BatchOutcome.Passed, BatchOutcome.Inconclusive, ExitCode.Inconclusive)]
     [TestCase(BatchOutcome.Passed, BatchOutcome.Damaged, ExitCode.Failed)]
     [TestCase(BatchOutcome.Damaged, BatchOutcome.Inconclusive, ExitCode.Failed)]
+    [Slow]
     public async Task ExitCode_OfAMove_IsAFailureAfterAnyDamage(BatchOutcome whole, BatchOutcome lossy, int code)
     {
         var rehearsal = Of(BuiltIn(Today), BuiltIn(Wanted));

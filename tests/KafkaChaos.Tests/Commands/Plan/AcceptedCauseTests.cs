@@ -127,6 +127,7 @@ internal sealed class AcceptedCauseTests
 
     // The harms are found apart from the plan's cells, so a rule that only one of them has would let an edit pass.
     [Test, BothTiers, Seeded(7)]
+    [Slow]
     public void Harms_OfRandomLayouts_AreThoseOfThePlanAndEachLineIsNeeded(int seed)
     {
         var random = new Random(seed);

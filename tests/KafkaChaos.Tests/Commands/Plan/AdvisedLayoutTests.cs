@@ -25,6 +25,7 @@ internal sealed class AdvisedLayoutTests
     }
 
     [Test, BothTiers]
+    [Slow]
     public void Layout_AsWrittenForRandomTopologies_SurvivesAndGetsNoFurtherAdvice()
     {
         var random = new Random(64);
@@ -43,6 +44,7 @@ internal sealed class AdvisedLayoutTests
     }
 
     [Test, BothTiers]
+    [Slow]
     public void Advice_WithRandomNumbers_KeepsThemAndPromisesOnlyWhatThePlanOfItsFileSays()
     {
         var (random, promises, remainders) = (new Random(65), 0, 0);

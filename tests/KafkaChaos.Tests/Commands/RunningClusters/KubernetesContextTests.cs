@@ -78,6 +78,7 @@ public sealed class KubernetesContextTests
     [TestCase("kubectl --context staging -n other", null)]
     [TestCase("kubectl --context gone -n kafka", null)]
     [TestCase("kubectl -n kafka", null)]
+    [Slow]
     public void Heal_FileHasNoContext_UsesOnlyTheOneOfTheJournal(string kubectl, string? context)
     {
         const string Node = """{"name":"kafka-0","kind":"kafka","id":0,"host":"kafka-0","service":"kafka"}""";

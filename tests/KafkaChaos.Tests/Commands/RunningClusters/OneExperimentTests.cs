@@ -55,7 +55,7 @@ public sealed class OneExperimentTests : HealingFixture
         Assert.That(pollsLeft, Is.Negative);
     }
 
-    [Test]
+    [Test, Slow]
     public async Task Fault_AnotherBrokerIsGoneButStillListed_IsRefused()
     {
         var (_, cluster) = await OpenAsync(FakeClusterAdmin.Times with { Node = TimeSpan.FromSeconds(3) });

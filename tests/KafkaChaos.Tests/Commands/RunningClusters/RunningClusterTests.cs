@@ -169,7 +169,7 @@ public sealed class RunningClusterTests
         Assert.That(await File.ReadAllTextAsync(Path.Combine(_folder, "heal.txt")), Is.EqualTo("do start kafka-a\ndo start kafka-b\ndo resume kafka-a\ndo resume kafka-b\n"));
     }
 
-    [Test]
+    [Test, Slow]
     public async Task AnExperimentThatNobodyCanSeeAnyMoreIsEnded()
     {
         // Its address for clients is one at which nobody listens.

@@ -22,7 +22,7 @@ public sealed class ServiceAccountTests
     [TearDown]
     public void DeleteFolder() => Directory.Delete(_folder, recursive: true);
 
-    [Test]
+    [Test, Slow]
     public async Task Client_InAPod_TrustsTheMountedIssuerAndSendsTheToken()
     {
         using var certificate = Mount();

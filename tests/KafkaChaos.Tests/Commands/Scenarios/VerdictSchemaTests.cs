@@ -32,6 +32,7 @@ public sealed class VerdictSchemaTests
     [TestCase("\"verdict\": \"passed\"", "\"verdict\": \"perhaps\"")]
     [TestCase("\"statement\"", "\"sentence\"")]
     [TestCase("\"format\": 29", "\"format\": \"29\"")]
+    [Slow]
     public async Task AnotherFileDoesNot(string right, string wrong)
     {
         var text = VerdictFile.Of([new Story().Judge()]);

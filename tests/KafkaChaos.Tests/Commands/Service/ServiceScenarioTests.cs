@@ -18,6 +18,7 @@ internal sealed class ServiceScenarioTests
             .Select(file => Path.GetFileName(file));
 
     [TestCaseSource(nameof(Layouts))]
+    [Slow]
     public void FiveFailures_OnABuiltInLayout_AreValidScenarios(string file)
     {
         var layout = Layout.Read(Path.Combine(Repository.Root, "scenarios", "topologies", file), out _)!;

@@ -98,7 +98,7 @@ public sealed class SmallerCopiesTests
     public void WhereTheLoadReachesAPartitionTooRarelyACopyRunsOnAnyMachine() =>
         Assert.That(SmallerCopies.Of(OnLayout("lose-one-zone-of-three.yaml"), _ => true).Single().Read.Scenario!.NotChecked, Is.EqualTo((string[])[LeftOut]));
 
-    [Test]
+    [Test, Slow]
     public void EveryShippedScenarioThatFitsALargeLayoutFitsItsCopy()
     {
         var whole = OnLayout("").Where(item => item is { Skipped: null, KeepsLayout: false }).ToList();

@@ -64,7 +64,7 @@ public sealed class SmallerCopyTests
     }
 
     /// <summary>By the plan that a user is shown, whose zones and sites a copy shares.</summary>
-    [Test]
+    [Test, Slow]
     public void APlanSaysTheSameOfACopyOfAnyLayout()
     {
         var (copies, layouts) = (0, RandomCases.Of(160));

@@ -29,6 +29,7 @@ internal sealed class AcceptedBugTests
     [TestCase("{ bug: ZOOKEEPER-4712, release: 3.8.6, until: 2020-01-31 }", "3.8.6", "zookeeper-4712", ExitCode.Failed)]
     [TestCase(Line, "3.8.6", "zookeeper-4925", ExitCode.Failed)]
     [TestCase(Line, "3.8.6", "../Defects/skipped-transaction", ExitCode.Failed)]
+    [Slow]
     public async Task Night_WithAFailedRun_PassesOnlyForThatBugOnThatRelease(string line, string version, string run, int code)
     {
         var judgement = await StoredOutages.JudgeHistoryAsync($"KnownBugs/{run}/history.jsonl.gz");

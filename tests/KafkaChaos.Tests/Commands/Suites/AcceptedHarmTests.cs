@@ -143,6 +143,7 @@ public sealed class AcceptedHarmTests
 
     [TestCase("", ExpectedResult = true)]
     [TestCase("transactions: none", ExpectedResult = false)]
+    [Slow]
     public bool Rotation_HasTransactions_UnlessTheSuiteHasNone(string line) =>
         PlanOf($"scenarios: lose-each-site-in-turn\nrotation: 14\n{line}").Order
             .Any(turn => turn.Item.Name.Contains("transactions", StringComparison.Ordinal));

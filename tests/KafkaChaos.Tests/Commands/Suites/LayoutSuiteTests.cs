@@ -70,6 +70,7 @@ public sealed class LayoutSuiteTests
     [TestCase("five-voters", "cut-a-leader-off-from-zookeeper lose-each-zone-of-five-voters lose-one-zone-of-three")]
     [TestCase("two-zones", "cut-a-leader-off-from-zookeeper lose-each-site-in-turn")]
     [TestCase("witness", "cut-a-leader-off-from-zookeeper lose-each-site-in-turn lose-each-zone-in-turn lose-power-of-each-zone-in-turn")]
+    [Slow]
     public void Suite_OnALayoutWithBrokers_RunsEachQuestionThatAppliesOnce(string layout, string more)
     {
         var expected = $"{Common} {more}".Split([' ', '\n']);
@@ -102,6 +103,7 @@ public sealed class LayoutSuiteTests
     }
 
     [TestCaseSource(nameof(LayoutNames))]
+    [Slow]
     public void Suite_OnAnyLayout_IsStoredWholeAndOutlastsItsFailovers(string layout)
     {
         foreach (var item in Due(layout))
@@ -116,6 +118,7 @@ public sealed class LayoutSuiteTests
     [TestCase("five-voters", true)]
     [TestCase("witness", true)]
     [TestCase("two-zones", false)]
+    [Slow]
     public void Planner_ForTheSuitesLosses_PredictsSurvivalOnlyOfSoundLayouts(string layout, bool isSound)
     {
         var predictions =

@@ -23,7 +23,7 @@ internal sealed class ShardTests
     [TearDown]
     public void DeleteFolder() => Directory.Delete(_folder, recursive: true);
 
-    [Test]
+    [Test, Slow]
     public void Split_GivesEachScenarioToOneShard_Evenly([Values(1, 4, 7, 100)] int count)
     {
         var parts = Parts(count);
@@ -40,7 +40,7 @@ internal sealed class ShardTests
         Assert.That(seconds.Max() / seconds.Min(), Is.LessThan(1.15));
     }
 
-    [Test]
+    [Test, Slow]
     public void ExpectedWaits_OfAFaultThatEndsOnItsOutcome_IncludeAFailover()
     {
         var item = Suite.Single(item => item.Name == "lose-one-zone-of-three");

@@ -252,6 +252,7 @@ public sealed class LiveBoardTests
 
     [TestCase(true)]
     [TestCase(false)]
+    [Slow]
     public async Task Timeline_LongSession_StaysSmall(bool hasSteps)
     {
         await using var cluster = new FakeLiveCluster(ThreeSites);

@@ -78,6 +78,7 @@ internal sealed class DeployedUpgradeTests
     [TestCase(3, "", "KRaft has no quorum", ExpectedResult = false)]
     [TestCase(3, "", "chart 32", ExpectedResult = true)]
     [TestCase(3, "kraftVersion: 0", "chart 32", ExpectedResult = false)]
+    [Slow]
     public bool BitnamiChart_ToKafka4_Warns(int voters, string line, string warning) =>
         TextOf(PlanOf(Team(("values.yaml", $"kraft:\n  enabled: true\ncontroller:\n  replicaCount: {voters}\n{line}"))))
             .Contains(warning, StringComparison.Ordinal);

@@ -35,6 +35,7 @@ internal sealed class FinalStepTests
     [TestCase("kafka_2.13-3.9.2.jar", "3.9.2")]
     [TestCase("kafka_2.12-3.6.0.jar", "3.6.0")]
     [TestCase("kafka_2.13-7.9.0-ccs.jar", "7.9.0")]
+    [Slow]
     public async Task CheckOfTheRelease_PrintsWhatTheNodesOwnProcessHasOpen(string jar, string printed)
     {
         var check = Before("Protocol").OfType<Instruction.Shell>().Single(shell => shell.Nodes.Count > 0);

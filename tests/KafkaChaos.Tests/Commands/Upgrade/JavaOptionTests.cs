@@ -17,6 +17,7 @@ internal sealed class JavaOptionTests
     [TestCase("KAFKA_OPTS=-XX:+UseG1GC -Dkey=hunter2\n# -XX:+UseParNewGC", "4.3.1", null)]
     [TestCase("KAFKA_OPTS=-XX:+IgnoreUnrecognizedVMOptions -XX:+UseParNewGC", "4.3.1", null)]
     [TestCase("KAFKA_CONNECT_OPTS=-XX:+UseParNewGC\nSERVER_JVMFLAGS=-XX:+UseParNewGC", "4.3.1", null)]
+    [Slow]
     public void Option_InAScript_IsJudgedByItsName(string text, string to, UpgradeUrgency? urgency)
     {
         var team = UpgradeReadinessTests.With("kafka-env.sh", text);

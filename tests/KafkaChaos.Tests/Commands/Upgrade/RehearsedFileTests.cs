@@ -21,6 +21,7 @@ internal sealed partial class RehearsedFileTests
         select Path.GetFileName(Path.GetDirectoryName(file));
 
     [TestCaseSource(nameof(Seeds)), BothTiers]
+    [Slow]
     public void RealFiles_OfDrawnClusters_AreTheTeamsWithThePrintedEdits(int seed)
     {
         var cluster = Draw(new Random(seed));
@@ -51,6 +52,7 @@ internal sealed partial class RehearsedFileTests
     }
 
     [TestCaseSource(nameof(Samples))]
+    [Slow]
     public void ImportedSample_OfAnyFormat_GivesEachNodeListenersThatKafkaCanUse(string sample)
     {
         var imported = Import.Read([Path.Combine(SampleFolder, sample)], new ImportAnswers(), _ => null);
@@ -75,6 +77,7 @@ internal sealed partial class RehearsedFileTests
     [TestCase("max.connection.creation.rate=20", "your max.connection.creation.rate")]
     [TestCase("acme.audit.level=3", "your acme.audit.level")]
     [TestCase("log.dirs=/one,/two", "the further folders in log.dirs")]
+    [Slow]
     public void Setting_ThatTheNodesLack_IsNamed(string line, string phrase) => Assert.That(
         new TeamCluster(line).Rehearsal().Items[0].Read.Required.Topology.Rehearsal!.Missing, Is.EqualTo([phrase]));
 

@@ -33,6 +33,7 @@ internal sealed class ReleaseRowTests
     [TestCase(Ensemble, "voters-zookeeper-only: ZooKeeper 3.8.6 team/zookeeper:{version}")]
     [TestCase(OnZooKeeper, "replicas: Kafka 3.6.0 team/kafka:7", "voters-zookeeper-only: ZooKeeper 3.9.4")]
     [TestCase(OnKRaft, "replicas: Kafka 4.3.1 KRaft", "voters-kraft: Kafka 4.3.1 KRaft")]
+    [Slow]
     public void Suite_OnATeamsLayout_TakesOnlyItsSoftware(string topology, params string[] expected)
     {
         var items = BatchVariants.WithLeadingBrokers(SuiteOn(topology));
@@ -90,6 +91,7 @@ internal sealed class ReleaseRowTests
     [TestCase(OnZooKeeper, "4.3.1", "replicas: Kafka 4.3.1 KRaft, before Kafka 3.6.0", "voters-kraft: Kafka 4.3.1 KRaft, before ")]
     [TestCase(OnKRaft, "4.4.0",
         "replicas: Kafka 4.4.0 KRaft, before Kafka 4.3.1", "voters-kraft: Kafka 4.4.0 KRaft, before Kafka 4.3.1")]
+    [Slow]
     public void Rehearsal_OfAnUpgrade_TestsTheNewReleaseInTheFinalMode(string topology, string to, params string[] expected)
     {
         var items = BatchInput.Choose(RehearsalOf(topology, to).Items, only: ["release"], skip: []);
@@ -103,6 +105,7 @@ internal sealed class ReleaseRowTests
     [TestCase("lost", "lost", 0, 2, "The cluster can go")]
     [TestCase("lost", "lost moved", 0, 2, "The cluster can go")]
     [TestCase("lost replicas-agree", "lost", 1, 2, "Don't go")]
+    [Slow]
     public async Task Rehearsal_ReleaseFails_CountsOnlyWhatTheOldOneDoesNot(string now, string before, int code, int runs, string start)
     {
         var rehearsal = RehearsalOf(OnZooKeeper, "3.9.2");
@@ -125,6 +128,7 @@ internal sealed class ReleaseRowTests
     [TestCase("invariants:ZOOKEEPER-4712 locks", "invariants:ZOOKEEPER-4712", 1, 2)]
     [TestCase("invariants", "invariants:ZOOKEEPER-4712", 1, 2)]
     [TestCase("stale-leader:KAFKA-15489", "", 1, 2)]
+    [Slow]
     public async Task Rehearsal_KnownBugOfTheOldRelease_LeavesTheExitCodeAlone(string now, string before, int code, int runs)
     {
         var rehearsal = RehearsalOf(Ensemble, "zookeeper:3.9.2");

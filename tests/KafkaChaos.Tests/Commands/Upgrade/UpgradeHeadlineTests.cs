@@ -60,7 +60,7 @@ internal sealed class UpgradeHeadlineTests
         Assert.That(Rehearsal().EndsAfter(run), Is.True);
     }
 
-    [Test]
+    [Test, Slow]
     public void FirstSentence_OfAnIncompleteRehearsal_NamesWhatWasMissing([Values] Verdict verdict)
     {
         var run = RunOf(new Judgement(verdict, "run", "whole-way", "", []));
@@ -92,6 +92,7 @@ internal sealed class UpgradeHeadlineTests
     }
 
     [TestCase(BatchOutcome.Failed), TestCase(BatchOutcome.Damaged)]
+    [Slow]
     public async Task Variants_OnePassesOneIsUnsafeAndOneDoesNotFit_EachHasItsOwnAnswer(BatchOutcome harmful)
     {
         var layout = new Layout("mine", null, (YamlMap)YamlDocument.Parse(Layout, "mine.yaml", new Problems())!);

@@ -18,7 +18,7 @@ internal sealed class SpreadPageTests
 
     private static readonly string[] Layouts = ["six-servers-in-a-and-b", "six-servers-in-a-and-c", "six-servers-in-a-c-and-d"];
 
-    [Test]
+    [Test, Slow]
     public void Answer_OfTheBuiltInLayouts_RecommendsThreeSites_AndSaysWhatBrokeAndWhatItNeeds()
     {
         string[] sentences =

@@ -43,6 +43,7 @@ public sealed class UserLeadersTests
     [TestCase("'leader-of': 'solo/0'", typeof(WaitException), "a leader of solo/0")]
     [TestCase("'leader-of': 'mine/1'", typeof(WaitException), "a leader of mine/1")]
     [TestCase("'transaction-coordinator': 'a'", typeof(WaitException), "the transaction-coordinator")]
+    [Slow]
     public async Task Name_NobodyHasTheRole_IsRefused(string target, Type type, string message)
     {
         var leaders = new UserLeaders(Topology, () => Task.FromResult(Known), TimeSpan.Zero) { Propagation = TimeSpan.FromSeconds(1) };
