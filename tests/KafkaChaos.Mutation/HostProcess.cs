@@ -66,8 +66,10 @@ internal sealed class HostProcess(string folder) : IAsyncDisposable
         var tests = pipe.IsConnected ? await answers.ReadLineAsync(cancellationToken) : null;
         if (tests is null)
         {
+            // The host closes the pipe before it prints its exception.
+            await exit;
             cancellationToken.ThrowIfCancellationRequested();
-            throw new MutationException($"The test host didn't start. See {Log}.");
+            throw new MutationException($"The test host didn't start.\n{await File.ReadAllTextAsync(Log, cancellationToken)}");
         }
 
         var requests = new StreamWriter(pipe) { AutoFlush = true };

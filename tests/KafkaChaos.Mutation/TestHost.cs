@@ -25,7 +25,7 @@ internal sealed class TestHost
     };
 
     private readonly Assembly _assembly = Assembly.Load(Tests);
-    private readonly Action _forgetAnalyses = FindCacheOfAnalyses();
+    private readonly Action _forgetStoredRuns = FindForgetOfStoredRuns();
     private readonly List<ITest> _tests;
 
     private TestHost() => _tests = [.. CasesOf(Load(new DefaultTestAssemblyBuilder()).LoadedTest!).Where(IsInFirstTier)];
@@ -47,7 +47,7 @@ internal sealed class TestHost
 
     private TestOutcome Run(TestRequest request)
     {
-        _forgetAnalyses();
+        _forgetStoredRuns();
         Array.Clear(MutantSwitch.HasFired);
         Array.Clear(MutantSwitch.IsOn);
         Array.ForEach(request.Mutants, mutant => MutantSwitch.IsOn[mutant] = true);
@@ -92,11 +92,10 @@ internal sealed class TestHost
         : null;
 
     // Tests share the judgement of a stored run. One that was made without a mutant would hide it.
-    private static Action FindCacheOfAnalyses()
+    private static Action FindForgetOfStoredRuns()
     {
-        var type = Assembly.Load("KafkaChaos.Checking").GetType("KafkaChaos.Checking.RunAnalysis", throwOnError: true)!;
-        var cache = type.GetField("Parts", BindingFlags.NonPublic | BindingFlags.Static)!.GetValue(null)!;
-        return cache.GetType().GetMethod("Clear")!.CreateDelegate<Action>(cache);
+        var type = Assembly.Load(Tests).GetType($"{Tests}.Outages.StoredOutages", throwOnError: true)!;
+        return type.GetMethod("Forget")!.CreateDelegate<Action>();
     }
 
     private static bool IsInFirstTier(ITest test) =>

@@ -14,6 +14,9 @@ internal static class StoredOutages
     public static Task<RecordedRun> ReadFileAsync(string history) =>
         Runs.GetOrAdd(history, _ => new(() => RecordedRun.ReadAsync(history, CancellationToken.None))).Value;
 
+    /// <summary>The mutation tester calls this by its name before each test, so that each mutant gets a new judgement.</summary>
+    public static void Forget() => Runs.Clear();
+
     public static async Task<Judgement> JudgeAsync(string name) => (await ReadAsync(name)).Judge();
 
     /// <param name="history">One of <see cref="EveryStoredRunTests.Histories"/>.</param>
