@@ -91,7 +91,7 @@ internal sealed class Problems
 
     // A line such as NAME=VALUE is one word to YAML, and so becomes a key.
     private static Regex AfterName => field ??= new(
-        @"(=|(?<=\b(env|headers|settings|faults)\.[\w.-]*)[^\w.\[\]-]).+", RegexOptions.Singleline);
+        @"(=|[^\w.\[\]-](?<=\b(env|headers|settings|faults)\.[\w.-]*.)).+", RegexOptions.Singleline);
 
     // A part that an alias repeats would report the same mistake at the same place each time it is read.
     private sealed class SameText : IEqualityComparer<Problem>
