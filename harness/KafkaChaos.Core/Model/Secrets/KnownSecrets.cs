@@ -125,7 +125,8 @@ internal sealed class KnownSecrets
     public string Hide(string name, string value) => IsAssigned(name, value) ? Harmless.Hidden : Hide(value);
 
     /// <summary>Also hides the secrets that a program's line shows by its form.</summary>
-    public string HideInLog(string line) => SecretPatterns.Replace(Hide(line), _ => Harmless.Hidden, IsAssigned);
+    public string HideInLog(string line) =>
+        SecretPatterns.Replace(Hide(line), _ => Harmless.Hidden, Current.HasAssignedName(line) ? IsAssigned : null);
 
     /// <summary>Also hides the words that a program has from us, because a message of ours will quote its line.</summary>
     public string HideInQuote(string line)
@@ -173,6 +174,7 @@ internal sealed class KnownSecrets
     private sealed class Search
     {
         private readonly SearchValues<string> _secrets;
+        private readonly SearchValues<string> _assigned;
         private readonly HashSet<string> _texts;
 
         public Search(SecretList known)
@@ -180,6 +182,7 @@ internal sealed class KnownSecrets
             Known.Add(known);
             var secrets = known.Spellings.Keys.Except(known.Names).ToArray();
             _secrets = SearchValues.Create(secrets, StringComparison.Ordinal);
+            _assigned = SearchValues.Create([.. known.Assignments.Select(pair => pair.Split('=')[0])], StringComparison.Ordinal);
             _texts = [.. secrets, .. known.Names.Where(name => name.AsSpan().ContainsAny(_secrets))];
         }
 
@@ -189,6 +192,8 @@ internal sealed class KnownSecrets
         // A reference to a variable stays whole, too.
         private Regex Texts => field ??= new(
             string.Join('|', _texts.OrderByDescending(text => text.Length).Select(Regex.Escape).Append(@"\$\{\w+\}")));
+
+        public bool HasAssignedName(string text) => text.AsSpan().ContainsAny(_assigned);
 
         public string Replace(string text, Func<string, string, string> replacement) => text.AsSpan().ContainsAny(_secrets)
             ? Texts.Replace(text, found => Known.Spellings.TryGetValue(found.Value, out var name) && !Known.Names.Contains(found.Value)

@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Text;
 using System.Text.RegularExpressions;
 
@@ -35,11 +36,21 @@ internal static class SecretPatterns
     // A command goes on after the ampersand of a URL, and in a line that continues it.
     private const string RestOfCommand = @"(?>(?:[^|;&\n]+|&(?=\w)|(?<=\\\r?)\n|\n(?=-\S|\w+/))*)";
 
+    // Each name has one of these, and so has each form without an option.
+    // Most lines of a log have none, and so are spared the patterns.
+    private static readonly SearchValues<string> OfNames = Signs(
+        "pass pw secret cred digest key token licen jaas user certif auth cookie dsn pat pin salt sig private webhook");
+
+    private static readonly SearchValues<string> OfForms = Signs(
+        "@ <<< pass pwd key= sig= user_ bearer cookie identified -----begin "
+        + "ghp_ gho_ ghu_ ghs_ ghr_ _pat_ glpat- xox k_live_ akia eyj slack");
+
     /// <summary>Whether the name says that any value is a secret.</summary>
     public static bool IsPasswordName(string name) => name is not "OLDPWD" && PasswordName.IsMatch(name);
 
     /// <summary>Whether it says that a value is one, unless that is ordinary.</summary>
-    public static bool IsSecretName(string name) => IsPasswordName(name) || DoubtfulName.IsMatch(name);
+    public static bool IsSecretName(string name) =>
+        name.AsSpan().ContainsAny(OfNames) && (IsPasswordName(name) || DoubtfulName.IsMatch(name));
 
     /// <summary>Whether a setting, a variable or a header is a secret, by its name or by its value.</summary>
     public static bool IsSecretVariable(string name, string value) => IsSecret(name, value) || IsRandom(name, value);
@@ -58,9 +69,7 @@ internal static class SecretPatterns
     /// <param name="text">A command, a URL, a template, or a line of a log.</param>
     /// <param name="isKnown">Tells of further names and values that are secrets.</param>
     public static IEnumerable<Group> In(string text, Func<string, string, bool>? isKnown = null) =>
-        from secret in Forms.Matches(text).Concat(Scoped.SelectMany(form => form.Matches(text)))
-            .Select(match => match.Groups["secret"])
-            .Concat(BehindNames(text, isKnown))
+        from secret in InForms(text).Concat(BehindNames(text, isKnown))
         where secret.Success && IsLiteral(secret.Value)
         orderby secret.Index, secret.Length descending
         select secret;
@@ -88,10 +97,16 @@ internal static class SecretPatterns
         return isNamedSo && IsLiteral(value) && !Choice.IsMatch(value) && !isFolder && !isKeyFile;
     }
 
+    private static SearchValues<string> Signs(string words) => SearchValues.Create(words.Split(' '), StringComparison.OrdinalIgnoreCase);
+
+    private static IEnumerable<Group> InForms(string text) => text.AsSpan().ContainsAny(OfForms) || AnyOption.IsMatch(text)
+        ? Forms.Matches(text).Concat(Scoped.SelectMany(form => form.Matches(text))).Select(match => match.Groups["secret"])
+        : [];
+
     // Only a value that may be a secret is read, because another one may have further names in it.
     private static IEnumerable<Group> BehindNames(string text, Func<string, string, bool>? isKnown)
     {
-        var label = Label.Match(text);
+        var label = isKnown is not null || text.AsSpan().ContainsAny(OfNames) ? Label.Match(text) : Match.Empty;
         while (label.Success)
         {
             var (name, end) = (label.Groups["name"].Value, label.Index + label.Length);
@@ -134,7 +149,7 @@ internal static class SecretPatterns
         |["'](?>[\s,]*)(?:["']?value["']?(?>\s*)[:=](?>\s*))?(?=["'])(?!.[^"']{0,99}["']\s*:)
         |(?<=(?<![\w.-])-[\w.-]+)(?>\s+)(?!-))
         """,
-        Spaced);
+        Spaced | RegexOptions.Compiled);
 
     private static Regex Value => field ??= new(
         $$"""
@@ -144,6 +159,8 @@ internal static class SecretPatterns
             (?<secret>(?:\\\ |[^\s"';&])+))
         """,
         AnyCase);
+
+    private static Regex AnyOption => field ??= new(@"\s-\S");
 
     private static Regex ShortValue => field ??= new("""\G\\?["']?(?<secret>\w{1,11})\b""");
 
@@ -188,7 +205,7 @@ internal static class SecretPatterns
             |-pw\s+{{Argument}}
             |-U\s*["']?(?:(?!-U[^%])[^\s:%"'])+%(?<secret>[^\s"']+))
         """,
-        AnyCase);
+        AnyCase | RegexOptions.Compiled);
 
     private static ScopedPattern[] Scoped => field ??=
     [
