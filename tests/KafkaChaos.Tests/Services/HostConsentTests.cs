@@ -6,7 +6,6 @@ namespace KafkaChaos.Tests.Services;
 
 /// <summary>A file alone runs nothing on the user's machine. The tool asks before it looks for Docker.</summary>
 [Platform("Linux")]
-[CancelAfter(120_000)]
 [SecondTier]
 internal sealed class HostConsentTests
 {
@@ -41,6 +40,7 @@ internal sealed class HostConsentTests
     [TestCase("image: app, set-up: touch ran", "touch ***", "y\n")]
     [TestCase("image: app, set-up: MODE=fast touch ran", "***", "")]
     [TestCase("image: app, output-command: touch ran, output-container: localhost", "touch ***", "no\n")]
+    [CancelAfter(120_000)]
     public async Task Run_OfAFileWithAHostCommand_ShowsItsProgramAndEndsWithoutAYes(
         string keys, string shown, string answer, CancellationToken cancellationToken)
     {
