@@ -149,7 +149,7 @@ internal static class SecretPatterns
         |["'](?>[\s,]*)(?:["']?value["']?(?>\s*)[:=](?>\s*))?(?=["'])(?!.[^"']{0,99}["']\s*:)
         |(?<=(?<![\w.-])-[\w.-]+)(?>\s+)(?!-))
         """,
-        Spaced | RegexOptions.Compiled);
+        Spaced);
 
     private static Regex Value => field ??= new(
         $$"""
@@ -205,7 +205,7 @@ internal static class SecretPatterns
             |-pw\s+{{Argument}}
             |-U\s*["']?(?:(?!-U[^%])[^\s:%"'])+%(?<secret>[^\s"']+))
         """,
-        AnyCase | RegexOptions.Compiled);
+        AnyCase);
 
     private static ScopedPattern[] Scoped => field ??=
     [
