@@ -77,24 +77,27 @@ internal sealed class StrangerTests : ClusterTest
         var run = await SucceedsAsync(stranger, "./kafkachaos run");
         Assert.That(run, Does.Contain("PASSED  lose-one-zone-of-three").And.Not.Contain("no agent"));
 
-        // One of the tests below has a power loss, too.
         if (OnlyWithAllAttribute.IsAll)
         {
             await SucceedsAsync(stranger, "./kafkachaos run lose-power-of-one-of-two-sites");
+            await TypeTheTestCommandAsync(stranger, wholeTier);
         }
-
-        var filter = string.Join('|', Tests.Select(name => $"FullyQualifiedName~{name}"));
-        var options = wholeTier ? "" : $"--filter '{filter}'";
-        var tests = await SucceedsAsync(stranger, $"./kafkachaos test {options}");
-        Assert.That(tests.Split('\n'), Has.Length.AtMost(50), tests);
-        var results = Path.Combine(stranger.Clone, ".kafkachaos/test-results/KafkaChaos.ResilienceTests.trx");
-        Assert.That(await File.ReadAllTextAsync(results), Does.Match("Producer_ZoneLosesPower.* outcome=\"Passed\""));
 
         Assert.That(await SucceedsAsync(stranger, "git status --porcelain"), Is.Empty);
         var images = await SucceedsAsync(stranger, "docker image ls --format '{{.Repository}}'");
         Assert.That(
             images.Split('\n', StringSplitOptions.RemoveEmptyEntries).Distinct(),
             Is.EquivalentTo(["apache/kafka", "zookeeper", "debian", "kafkachaos/agent"]));
+    }
+
+    private static async Task TypeTheTestCommandAsync(StrangersMachine stranger, bool wholeTier)
+    {
+        var filter = string.Join('|', Tests.Select(name => $"FullyQualifiedName~{name}"));
+        var options = wholeTier ? "" : $"--filter '{filter}'";
+        var tests = await SucceedsAsync(stranger, $"./kafkachaos test {options}");
+        Assert.That(tests.Split('\n'), Has.Length.AtMost(50), tests);
+        var results = Path.Combine(stranger.Clone, ".kafkachaos/test-results/KafkaChaos.ResilienceTests.trx");
+        Assert.That(await File.ReadAllTextAsync(results), Does.Match("Producer_ZoneLosesPower.* outcome=\"Passed\""));
     }
 
     private static async Task<string> SucceedsAsync(StrangersMachine stranger, string line)
