@@ -2,16 +2,15 @@ using KafkaChaos.Histories;
 
 namespace KafkaChaos.Tests;
 
-/// <summary>What this assembly does when it is started as a program of its own: it records a load until it is killed. See <see cref="Histories.CrashTests"/>.</summary>
+/// <summary>Records a load until it is killed. See <see cref="Histories.CrashTests"/>.</summary>
 internal static class RecordingChild
 {
     private const int Threads = 2;
     private const int Burst = 100;
 
-    /// <param name="arguments">The path of the history.</param>
-    internal static async Task Main(string[] arguments)
+    public static async Task RecordAsync(string history)
     {
-        var recorder = new Recorder(arguments[0]);
+        var recorder = new Recorder(history);
         recorder.Record(new RunStarted("r", "s", recorder.Utc, "t") { At = TimeSpan.Zero });
 
         // Zero of the machine's monotonic clock, on that of the run.

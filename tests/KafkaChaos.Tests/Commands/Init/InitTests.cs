@@ -240,9 +240,9 @@ public sealed class InitTests
 
     private string TextOf(string file) => File.ReadAllText(Path.Combine(_folder, file));
 
-    private Task<string> TypeAsync(string script) => Bash.RunAsync(
+    private Task<string> TypeAsync(string script) => WarmTool.RunAsync(
         _folder,
-        $"kafkachaos() {{ dotnet \"$tool\" \"$@\" 2>&1; }}\n{script}",
+        script,
         ("tool", typeof(CommandTree).Assembly.Location),
         ("samples", TeamRepository.Samples),
         ("compose", Compose),

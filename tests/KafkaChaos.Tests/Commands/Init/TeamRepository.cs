@@ -49,11 +49,11 @@ internal sealed class TeamRepository : IDisposable
 
     public string TextOf(string file) => File.ReadAllText(Path.Combine(Folder, file));
 
-    public async Task<string> TypeAsync(string script) => WithoutHeartbeats(await Bash.RunAsync(Folder, WithTool(script), Variables));
+    public async Task<string> TypeAsync(string script) => WithoutHeartbeats(await WarmTool.RunAsync(Folder, script, Variables));
 
     public async Task<(int Code, string Output)> TryAsync(string script)
     {
-        var (code, output) = await Bash.TryAsync(Folder, WithTool(script), Variables);
+        var (code, output) = await WarmTool.TryAsync(Folder, script, Variables);
         return (code, WithoutHeartbeats(output));
     }
 
