@@ -26,50 +26,33 @@ set_aside() {
   echo "$1 is not from a suite; it is now $aside" || true
 }
 
-# mark_if_suite <arguments of the tool>...: one scenario has a folder of its own, and leaves a suite's results alone.
-mark_if_suite() {
-  local verb=${1:-} runs=$KAFKACHAOS_HOME/runs is_suite='' shard='' first='' count=0 page=''
-  case $verb in run | check) shift ;; *) return 0 ;; esac
-  while [ $# != 0 ]; do
-    case $1 in
-      -h | -\? | --help | --write | --write=* | @*) return 0 ;;
-      --) break ;;
-      --runs) runs=${2:-} ;;
-      --runs[=:]*) runs=${1#--runs?} ;;
-      --shard) shard=${2:-} is_suite=yes ;;
-      --shard[=:]*) shard=${1#--shard?} is_suite=yes ;;
-      --shards | --only* | --skip* | --topology* | --version* | --repeat* | --at-once* | --shuffle* | --fail-fast) is_suite=yes ;;
-      -*) ;;
-      *) first=${first:-$1} count=$((count + 1)) ;;
-    esac
-    # Any other option takes the next word as its value.
-    case $1 in
-      *[=:]* | --shards | --fail-fast | --keep* | --yes | --no-* | --observe | --verbose | --quiet) ;;
-      --*) shift ;;
-    esac
-    [ $# = 0 ] || shift
-  done
-  if [ "$verb" = check ]; then
-    runs=${is_suite:+$first}
-  elif [ -z "$is_suite" ] && [ $count -le 1 ] && is_one_scenario "$first"; then
-    return 0
-  fi
-  [ -n "$runs" ] || return 0
-  case $first in upgrade | move | spread | clients) page=$first.html ;; esac
-  # The tool reports a folder that can't be written.
-  { write_not_started "$runs" "$page" && rm -f -- "$runs/shard-${shard%%/*}-of-${shard##*/}.json"; } >&2 2>/dev/null || true
-  export KAFKACHAOS_NOT_STARTED=true
-  # This doesn't happen once the tool has taken the launcher's place.
-  trap 'echo "### Not started." 2>/dev/null >>"${GITHUB_STEP_SUMMARY:-/dev/null}" || true' EXIT
+# remove_shard <folder of runs> <shard, such as 2/4>: a merge must not take last night's file for tonight's.
+remove_shard() { rm -f -- "$1/shard-${2%%/*}-of-${2##*/}.json"; }
+
+# mark_without_tool <arguments of the tool>...: only the tool can tell a suite from one scenario. So if it can't be
+# built, every run counts as a suite.
+mark_without_tool() {
+  local runs
+  case $1 in
+    run) runs=$(value_of --runs "$@") && runs=${runs:-$KAFKACHAOS_HOME/runs} ;;
+    check) case " $* " in *' --shards '*) runs=$(value_of --shards "$@") && runs=${runs:-$2} ;; *) return ;; esac ;;
+    *) return ;;
+  esac
+  tell_not_started
+  [ -d "$runs" ] || return
+  write_not_started "$runs" "${2:-}.html" >&2
+  remove_shard "$runs" "$(value_of --shard "$@")"
 }
 
-# A pipe can be read only once, so it is left to the tool.
-is_one_scenario() {
-  if [ -f "$1" ]; then
-    grep -Eqs -- '^[^#]*(question|steps)"? *:' "$1" && ! grep -qs -- '^scenarios:' "$1"
-  elif [ -e "$1" ]; then
-    [ ! -d "$1" ]
-  else
-    [ -z "$1" ] || [ -n "$(find "$KAFKACHAOS_HOME/scenarios" -name "$1.yaml" ! -path '*/scenarios/batches/*' 2>/dev/null)" ]
-  fi
+tell_not_started() { echo '### Not started.' >>"${GITHUB_STEP_SUMMARY:-/dev/null}"; }
+
+# value_of <option> <arguments>...
+value_of() {
+  local option=$1
+  while shift && [ $# != 0 ]; do
+    case $1 in
+      "$option") printf '%s' "${2:-}" && return ;;
+      "$option"[=:]*) printf '%s' "${1#"$option"?}" && return ;;
+    esac
+  done
 }

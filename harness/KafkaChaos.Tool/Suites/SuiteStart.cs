@@ -5,12 +5,12 @@ using KafkaChaos.Clusters;
 namespace KafkaChaos.Tool;
 
 /// <summary>The results that a command line will write, which must not stay those of an earlier night if it fails.</summary>
-/// <remarks>It needs no valid input. <c>harness/launcher/results.bash</c> has the same rules, for the time before the tool.</remarks>
+/// <remarks>It needs no valid input. If the tool can't be built, <c>harness/launcher/results.bash</c> takes its place.</remarks>
 /// <param name="Runs">The folder that has them.</param>
 /// <param name="Name">That of the suite; null for a merge, which learns it from its shards.</param>
 internal sealed record SuiteStart(string Runs, string? Name)
 {
-    /// <summary>The launcher sets it when it has replaced <c>junit.xml</c> and the page. It can't edit <c>suite.json</c>.</summary>
+    /// <summary>The launcher sets it for the check before it sets Docker up, because the tool may not start again.</summary>
     private const string LauncherVariable = "KAFKACHAOS_NOT_STARTED";
 
     private (int Number, int Count)? Part { get; init; }
@@ -23,7 +23,7 @@ internal sealed record SuiteStart(string Runs, string? Name)
 
     /// <summary>Replaces the results with "not started".</summary>
     /// <param name="parsed">It may have errors.</param>
-    /// <param name="isCheck">Whether it is only an <see cref="InputCheck"/>, which at most completes the launcher's part.</param>
+    /// <param name="isCheck">Whether it is only an <see cref="InputCheck"/>, which marks a suite only for the launcher.</param>
     /// <returns>Null unless a suite is to run now.</returns>
     public static SuiteStart? Begin(ParseResult parsed, bool isCheck)
     {

@@ -84,7 +84,7 @@ internal sealed class NotStartedTests
     public async Task LauncherAndTool_WithoutASuite_LeaveTheResultsAlone(string command)
     {
         var before = Results();
-        _machine.Builds("exit 1");
+        _machine.HasTheTool();
 
         await TypeAsync($"checkout/kafkachaos {command}");
         await TypeToolAsync(command);
@@ -122,6 +122,7 @@ internal sealed class NotStartedTests
     public async Task Shard_OfAnInvalidSuite_LosesItsEarlierFile([Values] bool byLauncher)
     {
         const string Command = "run broken.yaml --shard 1/2 --runs runs";
+        _machine.Builds("exit 1");
         await File.WriteAllTextAsync(Path.Combine(Runs, "shard-1-of-2.json"), "");
         await File.WriteAllTextAsync(Path.Combine(Runs, "shard-2-of-2.json"), "");
 
@@ -134,6 +135,7 @@ internal sealed class NotStartedTests
     public async Task Rehearsal_DoesNotStart_ReplacesOnlyOurOwnPage([Values] bool byLauncher, [Values] bool isOurs)
     {
         const string Command = "run upgrade --runs runs";
+        _machine.Builds("exit 1");
         var page = Path.Combine(Runs, "upgrade.html");
         await File.WriteAllTextAsync(page, isOurs ? await File.ReadAllTextAsync(Path.Combine(Runs, "suite.html")) : "the team's");
 
