@@ -131,7 +131,7 @@ internal sealed class MeasurementsTests
     {
         var run = await VerdictFile.ReadAsync(Path.Combine(FirstVersion.Run, "verdict.json"), CancellationToken.None);
 
-        Assert.That(() => run.Quorum, IsRefused("RecordedRun.ReadAsync"));
+        Assert.That(() => run.Quorum, IsRefused("RunAsync"));
     }
 
     [Test]

@@ -132,7 +132,7 @@ public sealed record Judgement(
     private Measurements Measured => new(Scope);
 
     private ResultScope Scope => Trial is not null ? new(Trial, this) : throw new InvalidOperationException(
-        "A verdict file has no results. Read the run's folder with RecordedRun.ReadAsync, and call Judge.");
+        "A verdict file has no results. Use the judgement that RunAsync, ResetAsync or JudgeAsync returns.");
 
     /// <summary>The lost records and the outage of a run that passed because it expected them; otherwise null.</summary>
     internal string? ExpectedDamage

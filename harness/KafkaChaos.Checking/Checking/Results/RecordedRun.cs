@@ -46,7 +46,7 @@ internal sealed record RecordedRun(Scenario Scenario, History History, IReadOnly
             throw new FileNotFoundException(missing);
         }
 
-        if (paths.Skip(1).FirstOrDefault(path => !VerifiableOutput.Is(path)) is { } other)
+        if (paths.Skip(1).FirstOrDefault(path => Directory.Exists(path) || !VerifiableOutput.Is(path)) is { } other)
         {
             throw new HistoryFormatException(other, 1, "only the output of Kafka's VerifiableProducer and VerifiableConsumer can be in several files; give one run folder or history");
         }
