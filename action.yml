@@ -70,7 +70,7 @@ runs:
         KAFKACHAOS_MUST_SURVIVE: ${{ inputs.must-survive }}
         KAFKACHAOS_OPTIONS: ${{ inputs.options }}
         KAFKACHAOS_RUNS: ${{ inputs.runs }}
-      run: KAFKACHAOS_PIPELINE="$GITHUB_RUN_ID" exec bash "$GITHUB_ACTION_PATH/.ci/nightly"
+      run: exec bash "$GITHUB_ACTION_PATH/.ci/nightly"
     - if: always() && steps.tool.outputs.cache-hit != 'true' && hashFiles('.kafkachaos-tool/*') != ''
       uses: actions/cache/save@v6
       with:

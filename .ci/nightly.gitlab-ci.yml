@@ -26,7 +26,6 @@ variables:
         "${KAFKACHAOS_REPOSITORY:?set it to the Git address of KafkaChaos}" \
         "${KAFKACHAOS_REF:?set it to a tag or a full commit id of KafkaChaos}"
       git -C "$tool" checkout --quiet FETCH_HEAD
-      export KAFKACHAOS_PIPELINE="$CI_PIPELINE_ID"
 
 kafkachaos:
   extends: .kafkachaos

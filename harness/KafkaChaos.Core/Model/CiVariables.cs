@@ -8,6 +8,10 @@ internal static class CiVariables
     public static IReadOnlyList<string> RunNumber { get; } =
         ["KAFKACHAOS_RUN_NUMBER", "GITHUB_RUN_NUMBER", "CI_PIPELINE_CREATED_AT"];
 
+    /// <summary>These are the same in all jobs of one run: our own id, and those of GitHub, GitLab and Azure.</summary>
+    public static IReadOnlyList<string> Pipeline { get; } =
+        ["KAFKACHAOS_PIPELINE", "GITHUB_RUN_ID", "CI_PIPELINE_ID", "BUILD_BUILDID"];
+
     /// <summary>
     /// These mark a job. Most systems set the first. The others are those of Azure Pipelines, Jenkins, TeamCity,
     /// AWS CodeBuild, Bamboo and GoCD.

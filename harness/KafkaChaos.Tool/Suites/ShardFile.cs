@@ -27,7 +27,7 @@ internal sealed record ShardFile(
     public IReadOnlyList<string> Accepted { get; init; } = [];
 
     public static string? CurrentPipeline =>
-        Environment.GetEnvironmentVariable("KAFKACHAOS_PIPELINE") is { Length: > 0 } id ? id : null;
+        CiVariables.Pipeline.Select(Environment.GetEnvironmentVariable).FirstOrDefault(id => !string.IsNullOrEmpty(id));
 
     private static JsonSerializerOptions Options { get; } = HistoryFormat.FileOf<ShardFile>();
 

@@ -39,6 +39,7 @@ internal static class ToolContainer
     private static readonly string[] Variables =
     [
         ImageMirror.Variable, "GITHUB_ACTIONS", "NO_COLOR", .. Model.CiVariables.OfJob, .. Model.CiVariables.RunNumber,
+        .. Model.CiVariables.Pipeline,
         "http_proxy", "https_proxy", "no_proxy", "HTTP_PROXY", "HTTPS_PROXY", "NO_PROXY",
     ];
 
