@@ -180,12 +180,19 @@ internal sealed class Batch(BatchPlan plan, Func<BatchItem, int, CancellationTok
         return new(run.Round, BatchOutcome.Inconclusive, summary, run.Took, null) { IsRotating = run.IsRotating };
     }
 
+    private static BatchRun WithoutRun(BatchItem item, string why)
+    {
+        var outcome = item.IsRequired ? BatchOutcome.Inconclusive : BatchOutcome.Skipped;
+        var remedy = item.IsRequired ? "Nothing ran on this release. Add a scenario that fits it, or leave it out." : null;
+        return new(1, outcome, new RunSummary(why, null, remedy), TimeSpan.Zero, null) { IsRotating = item.IsRotating };
+    }
+
     private BatchResult SoFar(bool cancelled)
     {
         // Those of the same time end in any order.
         var runs = _done.OrderBy(one => one.Run.Round).ToLookup(one => one.Name, one => WithEvidence(one.Run));
         return new BatchResult(plan.Name, _started, time.GetUtcNow() - _started, [.. plan.Items.Select(item => new BatchEntry(item.Name, item.Skipped is { } why
-            ? [new BatchRun(1, BatchOutcome.Skipped, new RunSummary(why, null, null), TimeSpan.Zero, null) { IsRotating = item.IsRotating }]
+            ? [WithoutRun(item, why)]
             : [.. runs[item.Name]]))], cancelled)
         {
             Runs = (_order.Count, _done.DistinctBy(one => (one.Name, one.Run.Round)).Count()),

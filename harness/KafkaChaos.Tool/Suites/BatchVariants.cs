@@ -6,8 +6,13 @@ internal static class BatchVariants
     /// <summary>Every scenario with every version of Kafka, and each of those with every version of ZooKeeper.</summary>
     /// <param name="items">They stay as they are if there is no version.</param>
     /// <param name="versions">Each is a <see cref="VersionWord"/>.</param>
-    public static IReadOnlyList<BatchItem> WithVersions(IReadOnlyList<BatchItem> items, IReadOnlyList<string> versions) =>
-        versions.Select(VersionWord.Read).Distinct().GroupBy(release => release.Kind).Aggregate(items, With);
+    public static IReadOnlyList<BatchItem> WithVersions(IReadOnlyList<BatchItem> items, IReadOnlyList<string> versions)
+    {
+        var releases = versions.Select(VersionWord.Read).Distinct().ToList();
+        var variants = releases.GroupBy(release => release.Kind).Aggregate(items, With);
+        var withoutRun = releases.Except(variants.Where(item => item.Skipped is null).SelectMany(item => item.Releases));
+        return withoutRun.Aggregate(variants, Requiring);
+    }
 
     /// <summary>Every scenario on every layout; as they are where there is none.</summary>
     /// <param name="items">On their own topologies.</param>
@@ -48,6 +53,13 @@ internal static class BatchVariants
             : item),
     ];
 
+    // One of a release's skipped scenarios stands for it, so that the batch can't pass without that release.
+    private static IReadOnlyList<BatchItem> Requiring(IReadOnlyList<BatchItem> items, Release release)
+    {
+        var first = items.FirstOrDefault(item => item.Releases.Contains(release));
+        return [.. items.Select(item => ReferenceEquals(item, first) ? item with { IsRequired = true } : item)];
+    }
+
     // A team that tries other releases of Kafka still has its ZooKeeper, whose test has no Kafka.
     private static IReadOnlyList<BatchItem> With(IReadOnlyList<BatchItem> items, IGrouping<NodeKind, Release> releases)
     {
@@ -64,7 +76,11 @@ internal static class BatchVariants
     private static BatchItem With(BatchItem scenario, Release release)
     {
         var word = VersionWord.Of(release);
-        var item = scenario with { Arguments = scenario.Arguments.Count == 0 ? [] : [.. scenario.Arguments, "--version", word] };
+        var item = scenario with
+        {
+            Arguments = scenario.Arguments.Count == 0 ? [] : [.. scenario.Arguments, "--version", word],
+            Releases = [.. scenario.Releases, release],
+        };
         var topology = item.Read.Required.Topology;
         var own = release.Kind == NodeKind.Kafka ? topology.Kafka?.Version : topology.ZooKeeper?.Version;
         if (item.Skipped is not null || own is null)

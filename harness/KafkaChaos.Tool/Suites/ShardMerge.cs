@@ -76,7 +76,7 @@ internal static class ShardMerge
         var runs = found.File.Runs.Where(run => run.Scenario == assigned.Scenario)
             .Select(run => run.ToBatchRun(Path.GetDirectoryName(found.Path)!))
             .ToList();
-        var rounds = runs is [{ Outcome: BatchOutcome.Skipped }] ? 1 : found.File.Rounds;
+        var rounds = runs is [{ WasNeverDue: true }] ? 1 : found.File.Rounds;
         var unfinished = Enumerable.Range(1, rounds)
             .Except(runs.Select(run => run.Round))
             .Select(round => NotStarted(round, $"{shard} ended before this run had a result."));

@@ -43,5 +43,6 @@ internal static class ExitCode
         _ => Inconclusive,
     };
 
-    private static bool HasLostItsVerdict(BatchRun run) => run is { Outcome: BatchOutcome.Inconclusive, Judgement: null };
+    private static bool HasLostItsVerdict(BatchRun run) =>
+        run is { Outcome: BatchOutcome.Inconclusive, Judgement: null, WasNeverDue: false };
 }

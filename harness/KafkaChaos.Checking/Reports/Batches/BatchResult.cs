@@ -13,6 +13,10 @@ internal sealed record BatchRun(int Round, BatchOutcome Outcome, RunSummary Summ
     /// <summary>Null unless its verdict is conclusive.</summary>
     public RunMetrics? Metrics { get; init; }
 
+    /// <summary>Whether it stands for a scenario that was never to run, and so for all of its rounds.</summary>
+    public bool WasNeverDue =>
+        this is { Outcome: BatchOutcome.Skipped } or { Outcome: BatchOutcome.Inconclusive, Judgement: null, Took.Ticks: 0 };
+
     /// <summary>Whether its scenario runs only in some nights, by the suite's rotation.</summary>
     public bool IsRotating { get; init; }
 

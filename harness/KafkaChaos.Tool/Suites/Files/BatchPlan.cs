@@ -12,6 +12,12 @@ internal sealed record BatchItem(string Name, ReadResult Read)
     /// <summary>Why it is not run; null where it is.</summary>
     public string? Skipped { get; init; }
 
+    /// <summary>Whether the batch proves nothing if this is <see cref="Skipped"/>.</summary>
+    public bool IsRequired { get; init; }
+
+    /// <summary>The releases that were asked for, and that this variant is for.</summary>
+    public IReadOnlyList<Model.Release> Releases { get; init; } = [];
+
     /// <summary>The name by which a user chooses it with its other variants; null if that is its own.</summary>
     public string? VariantOf { get; init; }
 

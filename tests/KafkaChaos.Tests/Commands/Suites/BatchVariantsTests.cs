@@ -34,6 +34,21 @@ public sealed class BatchVariantsTests
         Assert.That(items[1].Arguments.Skip(1), Is.EqualTo((string[])["--version", "3.7.0", "--version", "zookeeper:3.6.4"]));
     }
 
+    [TestCase("lose-one-zone-of-three", ExitCode.Inconclusive)]
+    [TestCase("lose-one-zone-of-three lose-one-zone-of-three-kraft", ExitCode.Passed)]
+    public async Task Batch_WithANamedRelease_PassesOnlyIfSomethingRanOnIt(string names, int code)
+    {
+        var items = BatchVariants.WithVersions([.. names.Split(' ').Select(Shipped)], ["3.9.2", "4.3.1"]);
+        var plan = new BatchPlan("nightly", items) { Rounds = 2, Shard = Shard.Of(1, 1, items) };
+        var folder = Directory.CreateTempSubdirectory("kafkachaos-shards-");
+
+        var result = BatchRunner.Save(plan, await new FakeRuns().RunAsync(plan), folder.FullName);
+        var merged = ShardMerge.Of([folder.FullName], pipeline: null);
+
+        folder.Delete(recursive: true);
+        Assert.That((ExitCode.Of(result), ExitCode.Of(merged)), Is.EqualTo((code, code)));
+    }
+
     [Test]
     public void ZooKeeperVersion_OnKRaft_SkipsTheScenario() => Assert.That(
         BatchVariants.WithVersions([Shipped("lose-one-zone-of-three-kraft")], ["zookeeper:3.8.6"]).Single().Skipped,
