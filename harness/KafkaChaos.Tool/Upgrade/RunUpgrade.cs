@@ -27,6 +27,13 @@ internal sealed class RunUpgrade : RunSubcommand
         Description = "Leave out the last stage, which raises the metadata version and may make the quorum dynamic.",
     };
 
+    private readonly Option<string[]> _without = new("--without")
+    {
+        Description = "Plug-ins that the rehearsal may lack. If it lacks another, it ends with 2.",
+        HelpName = "classes",
+        Arity = ArgumentArity.OneOrMore,
+    };
+
     public RunUpgrade()
         : base(
             UpgradeBatch.Name,
@@ -39,6 +46,7 @@ internal sealed class RunUpgrade : RunSubcommand
         Add(_to);
         Add(_platform.AcceptOnlyFromAmong([.. UpgradePlatform.All.Select(platform => platform.Key)]));
         Add(_noFinalize);
+        Add(_without);
     }
 
     protected override Task<int> RunAsync(RunInvocation run, CancellationToken token)
@@ -64,7 +72,7 @@ internal sealed class RunUpgrade : RunSubcommand
                 Console.Error.WriteLine($"Warning: {warning}");
             }
 
-            return rehearsal;
+            return rehearsal with { LeftOut = AnswerOptions.Split(run.Parsed.GetValue(_without)) };
         }
     }
 

@@ -79,6 +79,7 @@ internal sealed class RehearsedTopologyTests
         var file = FileOf(topology, topology.Brokers.First());
         Assert.That((file.ContainsKey("metric.reporters"), topology.Rehearsal!.HasPlugIns), Is.EqualTo((runs, runs)));
         Assert.That(topology.Rehearsal.Missing.Contains("the plug-in com.example.Reporter"), Is.EqualTo(!runs));
+        Assert.That(topology.Rehearsal.MissingPlugIns.Contains("com.example.Reporter"), Is.EqualTo(!runs));
         Assert.That(file.Keys, Has.None.StartsWith("config.providers").And.None.StartsWith("remote."));
         Assert.That(topology.Rehearsal.Missing, Does.Contain("remote storage"));
     }

@@ -15,6 +15,9 @@ internal sealed record RehearsalSetup
     /// <summary>What it lacks although an upgrade can fail by it, such as "your topics".</summary>
     public IReadOnlyList<string> Missing { get; init; } = [];
 
+    /// <summary>The classes of the plug-ins that are <see cref="Missing"/>.</summary>
+    public IReadOnlyList<string> MissingPlugIns { get; init; } = [];
+
     /// <summary>The software that gets another release. It writes snapshots often, so that the other has to read one.</summary>
     public IReadOnlyList<NodeKind> Replaced { get; init; } = [];
 

@@ -96,6 +96,7 @@ internal sealed class RehearsedEnsemble
             {
                 Ensemble = ensemble,
                 HasPlugIns = setup.HasPlugIns || kept.Exists(ZooKeeperKeys.IsPlugIn),
+                MissingPlugIns = [.. setup.MissingPlugIns.Union(theirs.Select(MissingPlugIn).OfType<string>())],
                 Missing = [.. setup.Missing.Union(MissingLogins()).Union(theirs.Select(Lacked).OfType<string>())],
             },
         };
@@ -134,9 +135,9 @@ internal sealed class RehearsedEnsemble
     /// <returns>What the rehearsal lacks because it can't have a setting; null if it can.</returns>
     private string? Lacked(StatedSetting setting)
     {
-        if (ZooKeeperKeys.IsPlugIn(setting) && _software.TeamImage is not { HasEveryRelease: true })
+        if (MissingPlugIn(setting) is { } plugIn)
         {
-            return $"the plug-in {setting.Shown ?? setting.Name}";
+            return $"the plug-in {plugIn}";
         }
 
         if (setting.Name.StartsWith("quorum.auth.", StringComparison.Ordinal) && HasKerberos(ZooKeeperFact.QuorumLogin))
@@ -151,6 +152,11 @@ internal sealed class RehearsedEnsemble
             ? $"ZooKeeper's {setting.Name}"
             : null;
     }
+
+    private string? MissingPlugIn(StatedSetting setting) =>
+        ZooKeeperKeys.IsPlugIn(setting) && _software.TeamImage is not { HasEveryRelease: true }
+            ? setting.Shown ?? setting.Name
+            : null;
 
     private bool HasKerberos(string login) => _stated.MechanismOf(login) == ZooKeeperFact.Kerberos;
 

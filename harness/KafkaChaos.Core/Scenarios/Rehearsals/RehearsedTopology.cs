@@ -42,6 +42,7 @@ internal sealed class RehearsedTopology
         var files = _topology.Deployment.IsRehearsed ? new RehearsedFiles(_topology, MayRun) : null;
         var samples = new SampleTopicChoice(_topology, _stated);
         var plugIns = applied.All.SelectMany(setting => setting.PlugIns).ToList();
+        var missingPlugIns = _stated.All.SelectMany(setting => setting.PlugIns).Except(plugIns).ToList();
         return rehearsed with
         {
             Nodes = files is null ? rehearsed.Nodes : [.. rehearsed.Nodes.Select(node => WithFile(node, files))],
@@ -50,8 +51,9 @@ internal sealed class RehearsedTopology
                 SampleTopics = samples.Topics,
                 StageChanges = [.. StageChanges(applied)],
                 HasPlugIns = plugIns.Count > 0,
+                MissingPlugIns = missingPlugIns,
                 Missing =
-                    [.. MissingCode(plugIns), .. _login.Missing, .. files?.Missing ?? [], .. samples.Missing, .. Unread()],
+                    [.. MissingCode(missingPlugIns), .. _login.Missing, .. files?.Missing ?? [], .. samples.Missing, .. Unread()],
             },
         };
     }
@@ -107,9 +109,9 @@ internal sealed class RehearsedTopology
         return isInDoubt ? _stated.Unread.Append("what the import left unconfirmed") : _stated.Unread;
     }
 
-    private IEnumerable<string> MissingCode(List<string> plugIns)
+    private IEnumerable<string> MissingCode(List<string> missingPlugIns)
     {
-        foreach (var name in _stated.All.SelectMany(setting => setting.PlugIns).Except(plugIns))
+        foreach (var name in missingPlugIns)
         {
             yield return $"the plug-in {name}";
         }

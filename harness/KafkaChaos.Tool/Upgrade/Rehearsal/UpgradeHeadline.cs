@@ -13,7 +13,9 @@ internal sealed class UpgradeHeadline(UpgradeRehearsal rehearsal, BatchResult re
 
     public bool IsUnsafe => OfStages.Any(entry => RehearsedRuns.IsUnsafe(entry.Outcome) || HadHungBroker(entry));
 
-    public bool IsIncomplete => !IsUnsafe && !HasReleaseFailed && Unpassed().Exists(entry => Forward.Contains(entry.Name));
+    public bool IsIncomplete => !IsUnsafe && !HasReleaseFailed && (LacksRun || rehearsal.UntestedPlugIns.Count > 0);
+
+    private bool LacksRun => Unpassed().Exists(entry => Forward.Contains(entry.Name));
 
     private bool HasReleaseFailed => _ofRelease.Exists(entry => entry.Outcome == BatchOutcome.Failed);
 
@@ -62,7 +64,10 @@ internal sealed class UpgradeHeadline(UpgradeRehearsal rehearsal, BatchResult re
 
         if (IsIncomplete)
         {
-            return $"This doesn't tell whether the cluster can go {_way}{limit}: {OutcomesOf(unpassed)}.";
+            var doubt = $"This doesn't tell whether the cluster can go {_way}{limit}";
+            return LacksRun
+                ? $"{doubt}: {OutcomesOf(unpassed)}."
+                : $"{doubt}. Give your own image of each release, or add --without {string.Join(',', rehearsal.UntestedPlugIns)}.";
         }
 
         var subject = Missing.Count == 0

@@ -35,6 +35,13 @@ internal sealed record UpgradeRehearsal(
     public IReadOnlyList<string> Missing =>
         [.. Vendor is null ? [] : new[] { $"{Vendor} itself" }, .. Items[0].Read.Required.Topology.Rehearsal!.Missing];
 
+    /// <summary>The plug-ins without which the user wants an answer.</summary>
+    public IReadOnlyList<string> LeftOut { get; init; } = [];
+
+    /// <summary>The other plug-ins that the runs lack. The new release may not load them, so there is no answer.</summary>
+    public IReadOnlyList<string> UntestedPlugIns =>
+        [.. Items[0].Read.Required.Topology.Rehearsal!.MissingPlugIns.Except(LeftOut)];
+
     /// <param name="result">Of the batch.</param>
     /// <param name="token">Ends the reading of histories.</param>
     public async Task<UpgradeTable> ReadAsync(BatchResult result, CancellationToken token)

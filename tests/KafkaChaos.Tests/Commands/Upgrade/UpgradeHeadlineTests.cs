@@ -118,6 +118,24 @@ internal sealed class UpgradeHeadlineTests
         Assert.That(ExitCode.Of(table.Conclude(result)), Is.EqualTo(ExitCode.Failed));
     }
 
+    [TestCase("", ExitCode.Inconclusive)]
+    [TestCase("com.example.Other", ExitCode.Inconclusive)]
+    [TestCase("com.example.Reporter", ExitCode.Passed)]
+    public async Task Rehearsal_WithoutATeamsPlugIn_PassesOnlyIfThatIsLeftOutByName(string leftOut, int code)
+    {
+        const string WithPlugIn = "kraft, settings: { metric.reporters: com.example.Reporter } }";
+        var text = Layout.Replace("kraft }", WithPlugIn, StringComparison.Ordinal);
+        var layout = new Layout("mine", null, (YamlMap)YamlDocument.Parse(text, "mine.yaml", new Problems())!);
+        var rehearsal = UpgradeBatch.Of(layout, "4.3.1", UpgradePlatform.Kafka) with { LeftOut = [leftOut] };
+        var passed = new BatchRun(1, BatchOutcome.Passed, new("Passed.", null, null), TimeSpan.Zero, null);
+        var entries = rehearsal.Items.Select(item => new BatchEntry(item.Name, [passed]));
+        var result = new BatchResult("upgrade", DateTimeOffset.UnixEpoch, TimeSpan.Zero, [.. entries], false);
+
+        var table = await rehearsal.ReadAsync(result, CancellationToken.None);
+
+        Assert.That(ExitCode.Of(table.Conclude(result)), Is.EqualTo(code), table.Headline);
+    }
+
     private static BatchRun RunOf(Judgement judgement) =>
         new(1, BatchOutcomes.Of(judgement), RunSummary.Of(judgement), TimeSpan.Zero, judgement.WithoutTrial());
 
