@@ -38,6 +38,17 @@ internal static class BuiltIns
 
     public static Layout DefaultLayout() => Layout.Read(Named(DefaultLayoutName)!, out _)!;
 
+    /// <summary>The built-in layout with three zones, in the metadata mode that fits.</summary>
+    /// <param name="releases">Those that are asked for.</param>
+    /// <param name="mode">Null for KRaft, unless the releases need ZooKeeper.</param>
+    public static Layout ThreeZones(IReadOnlyList<Release> releases, MetadataMode? mode)
+    {
+        var needsZooKeeper = releases.Any(release =>
+            release.Kind == NodeKind.ZooKeeper || !VersionRule.KRaft.Holds(release.QualifiedVersion));
+        var isKRaft = mode is null ? !needsZooKeeper : mode == MetadataMode.KRaft;
+        return Layout.Read(BuiltInScenarios.OpenTopology(isKRaft ? "three-zones-kraft" : "three-zones"), out _)!;
+    }
+
     public static string NameOf(string file) => Path.GetFileNameWithoutExtension(file);
 
     /// <summary>The file that is meant.</summary>

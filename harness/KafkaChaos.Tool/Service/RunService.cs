@@ -35,6 +35,9 @@ internal sealed class RunService : RunSubcommand
         Add(_write);
     }
 
+    protected override string TopologyHelp =>
+        "Your topology, or a file or folder to import. [default: three zones, with the release of your file's broker]";
+
     public override string? GroupOf(Option option) =>
         option == _outage || _service.Rare.Contains(option) ? "The service" : base.GroupOf(option);
 
@@ -54,9 +57,13 @@ internal sealed class RunService : RunSubcommand
 
         // What Compose or a missing consent refuses, all runs would.
         var project = await ServiceProject.ReadAsync(service, token);
-        var replacement = ReplacedBroker.Read(project) is { } broker
-            ? new BrokerReplacement(project, broker, layout.Read(), isOwnLayout: layouts.Count > 0)
-            : null;
+        var broker = ReplacedBroker.Read(project);
+        var asked = Shared.Batch.Releases(run.Parsed).ToList();
+        var followed = layouts.Count == 0 ? broker?.Under(asked) : null;
+        layout = followed is null ? layout : LayoutLike(followed, asked);
+        var replacement = broker is null
+            ? null
+            : new BrokerReplacement(project, broker, layout.Read(), isOwnLayout: layouts.Count > 0);
         var scenarios = new ServiceScenarios(replacement?.Apply(layout) ?? layout, section, project)
         {
             LongOutage = run.Parsed.GetValue(_outage) is { } time ? ReadOutage(time) : LongOutage.Of(project),
@@ -67,7 +74,8 @@ internal sealed class RunService : RunSubcommand
         // The program on the user's machine has come this far, too, before it has handed over.
         if (UserEnvironment.IsHere)
         {
-            var notes = (replacement?.Notes ?? []).Concat(Warnings(service).Select(warning => $"warning: {warning}"));
+            var differences = (replacement?.Notes ?? []).Prepend(followed?.Remark).OfType<string>();
+            var notes = differences.Concat(Warnings(service).Select(warning => $"warning: {warning}"));
             var overview = new ServiceOverview(project, scenarios.IsKillPlain ? null : scenarios.LongOutage);
             foreach (var line in overview.Lines().Concat(notes))
             {
@@ -96,6 +104,13 @@ internal sealed class RunService : RunSubcommand
             $"Scenarios: {SafeText.Line(folder)} (--write FOLDER puts them into your repository)",
             CancellationToken.None);
         return code;
+    }
+
+    // Another release or metadata mode may accept a client that the team's broker refuses.
+    private static Layout LayoutLike(ReplacedBroker broker, IReadOnlyList<Release> asked)
+    {
+        Release[] own = broker.Version is { } version ? [new(NodeKind.Kafka, version)] : [];
+        return UpgradeLayout.With(BuiltIns.ThreeZones([.. asked, .. own], broker.Mode), own);
     }
 
     private static (List<SourceFile> Files, BatchInput Input) Read(ServiceScenarios scenarios, string folder)

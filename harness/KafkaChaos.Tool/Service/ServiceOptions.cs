@@ -47,6 +47,7 @@ internal sealed class ServiceOptions
         One("--instances", "count", "How many instances run. [default: 1]"),
         new Option<bool>("--exactly-once") { Description = "Fail if an input arrives twice." },
         new Option<bool>("--may-exit") { Description = "Accept that it exits and is restarted." },
+        new Option<bool>("--never-commits") { Description = "Accept that its group commits no offset." },
         One("--pause-at-most", "time", "How long it may stall beyond an outage. [default: 90s]"),
         One("--answers-within", "time", "Fail if an HTTP answer takes longer."),
         Many("--allow", "what", "Agree to network, host-folders, privileged or docker-socket."),

@@ -14,14 +14,10 @@ internal static class UpScenario
         "How your clients take a connection attempt that gets no answer. Through Docker's API, each one is accepted.";
 
     /// <summary>Three zones without topics, so that a test can create any.</summary>
-    /// <param name="releases">Those that are asked for.</param>
-    /// <param name="mode">Null for KRaft, unless the releases need ZooKeeper.</param>
+    /// <inheritdoc cref="BuiltIns.ThreeZones" path="/param"/>
     public static Layout DefaultLayout(IReadOnlyList<Release> releases, MetadataMode? mode = null)
     {
-        var needsZooKeeper = releases.Any(release =>
-            release.Kind == NodeKind.ZooKeeper || !VersionRule.KRaft.Holds(release.QualifiedVersion));
-        var isKRaft = mode is null ? !needsZooKeeper : mode == MetadataMode.KRaft;
-        var layout = Layout.Read(BuiltInScenarios.OpenTopology(isKRaft ? "three-zones-kraft" : "three-zones"), out _)!;
+        var layout = BuiltIns.ThreeZones(releases, mode);
         return layout with { Topology = Without(layout.Topology, "topics") };
     }
 

@@ -1,3 +1,4 @@
+using KafkaChaos.Scenarios;
 using NUnit.Framework;
 
 namespace KafkaChaos.ClusterTests;
@@ -38,16 +39,41 @@ internal sealed class ComposeFileTests : ClusterTest
         Assert.That(output, Does.Contain("use --service app, or add your service"));
     }
 
+    [TestCase("4.3.1", "", "4.3.1", true)]
+    [TestCase("3.6.0", "keeper: { image: 'zookeeper:3.9.4' }", "3.6.0", false)]
+    [TestCase("4.3.1", "", "3.9.2", false, "--topology", "three-zones")]
+    public async Task Cluster_InPlaceOfTheFilesBroker_HasItsReleaseAndModeUnlessATopologyIsGiven(
+        string tag, string zooKeeper, string release, bool isKRaft, params string[] options)
+    {
+        var quorum = zooKeeper == "" ? "KAFKA_PROCESS_ROLES: 'broker,controller'" : "KAFKA_ZOOKEEPER_CONNECT: 'keeper:2181'";
+        var compose = $$"""
+            services:
+              app: { image: team/app }
+              queue: { image: "apache/kafka:{{tag}}", environment: { KAFKA_NODE_ID: 1, {{quorum}} } }
+              {{zooKeeper}}
+            """;
+
+        var (code, output) = await WriteOfAsync(compose, ["--service", "app", .. options]);
+
+        Assert.That(code, Is.Zero, output);
+        var topologies = Directory.GetFiles(Scenarios).Select(file => ScenarioReader.Read(file).Required.Topology);
+        Assert.That(
+            topologies.Select(topology => (topology.Kafka!.Version, topology.IsKRaft)).Distinct(),
+            Is.EqualTo([(release, isKRaft)]));
+    }
+
     private static async Task<(int Code, string Output)> RunAsync(params string[] arguments)
     {
         using var tool = ToolProcess.Start(await PlantedService.Variables.Value, arguments);
         return (await tool.ExitAsync(), tool.Output);
     }
 
-    private async Task<(int Code, string Output)> WriteAsync(params string[] options)
+    private Task<(int Code, string Output)> WriteAsync(params string[] options) => WriteOfAsync(Profiles, options);
+
+    private async Task<(int Code, string Output)> WriteOfAsync(string compose, string[] options)
     {
         Directory.CreateDirectory(Runs);
-        await File.WriteAllTextAsync(ComposeFile, Profiles);
+        await File.WriteAllTextAsync(ComposeFile, compose);
         return await RunAsync(["run", "service", ComposeFile, "--input", "in", "--output", "out", "--write", Scenarios, .. options]);
     }
 }

@@ -1,7 +1,11 @@
 services:
+  zookeeper:
+    image: zookeeper:3.9.4
+
   queue:
-    image: confluentinc/cp-kafka:7.9.0
+    image: apache/kafka:3.9.2
     environment:
+      KAFKA_ZOOKEEPER_CONNECT: zookeeper:2181
       KAFKA_ADVERTISED_LISTENERS: INTERNAL://queue:19092
 
   shipping:

@@ -1,6 +1,6 @@
 services:
   queue:
-    image: confluentinc/cp-kafka:7.9.0
+    image: apache/kafka:3.9.2
     ports: ["7001:9092"]
 
   store:

@@ -1,8 +1,12 @@
 # As teams write it for one broker: the job knows neither that "parcels" exists, nor that there are three brokers.
 services:
+  zookeeper:
+    image: zookeeper:3.9.4
+
   queue:
-    image: confluentinc/cp-kafka:7.9.0
+    image: apache/kafka:3.9.2
     environment:
+      KAFKA_ZOOKEEPER_CONNECT: zookeeper:2181
       KAFKA_ADVERTISED_LISTENERS: INTERNAL://queue:19092
 
   topics:

@@ -196,8 +196,12 @@ internal sealed class ServiceOutcomeTests
     }
 
     [Test]
-    public void Commits_OfAGroupThatNeverCommits_AreNotJudged() =>
-        Assert.That(ServiceCommits.Check(Exposed().Remove<OffsetCommitted>().Trial), Is.Empty);
+    public void Commits_OfAGroupThatNeverCommits_Fail()
+    {
+        var fact = ServiceCommits.Check(Exposed().Remove<OffsetCommitted>().Trial).Single();
+
+        Assert.That((fact.Verdict, fact.HasNeverCommitted), Is.EqualTo((Verdict.Failed, true)));
+    }
 
     private static ServiceStory Exposed(bool isHealed = true)
     {

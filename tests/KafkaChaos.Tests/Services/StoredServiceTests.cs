@@ -34,6 +34,20 @@ internal sealed class StoredServiceTests
         Assert.That(summary.LacksAnswer, Is.False);
     }
 
+    [TestCase(false, Verdict.Failed)]
+    [TestCase(true, Verdict.Passed)]
+    public async Task Group_WithMembersAndNoCommit_FailsUnlessThatIsAllowed(bool isAllowed, Verdict verdict)
+    {
+        var judgement = await StoredServices.JudgeAsync(
+            "slow",
+            happened => happened is OffsetCommitted ? [] : [happened],
+            service => service with { NeedsNoCommits = isAllowed });
+
+        var failed = judgement.Findings.Where(finding => finding.Verdict == Verdict.Failed);
+        Assert.That(judgement.Verdict, Is.EqualTo(verdict));
+        Assert.That(failed.Select(finding => finding.Property), Is.EqualTo((string[])(isAllowed ? [] : ["service-commits"])));
+    }
+
     [Test]
     public async Task Loss_OfRsyslog_IsTheSameInEveryReport()
     {

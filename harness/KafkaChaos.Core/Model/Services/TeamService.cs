@@ -89,6 +89,9 @@ internal sealed record TeamService(string Name, ServiceFeed Input)
 
     public bool MayExit { get; init; }
 
+    /// <summary>Whether its group may do without commits, as if it keeps its offsets in a database.</summary>
+    public bool NeedsNoCommits { get; init; }
+
     /// <summary>How long an input may wait while the cluster could serve, and no step holds the service down.</summary>
     public TimeSpan PauseLimit { get; init; } = DefaultPauseLimit;
 

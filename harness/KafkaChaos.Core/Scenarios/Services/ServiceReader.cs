@@ -103,6 +103,8 @@ internal sealed class ServiceReader : SectionReader<TeamService>
     private static readonly Field<bool> ExactlyOnce = new("exactly-once", Words.YesNo, "Whether a duplicate is a failure.");
     private static readonly Field<bool> MayExit =
         new(MayExitKey, Words.YesNo, "Whether it may end by itself, to be restarted.");
+    private static readonly Field<bool> NeverCommits = new(
+        "never-commits", Words.YesNo, "Whether its group may do without commits, as with offsets in a database.");
 
     private static readonly Field<TimeSpan> PauseLimit = new(
         "pause-at-most", Units.Duration, "How long an input may wait beyond the cluster's outage. Default: 90s.");
@@ -118,7 +120,7 @@ internal sealed class ServiceReader : SectionReader<TeamService>
     internal override IReadOnlyList<Field> Fields { get; } =
     [
         Name, Compose, With, Without, Image, Command, HostCommand, SetUp, Folder, Variables, Brokers, Zone, Instances, Group,
-        Input, Output, OutputCommand, OutputContainer, ExactlyOnce, MayExit, PauseLimit, AnswerLimit, Allow,
+        Input, Output, OutputCommand, OutputContainer, ExactlyOnce, MayExit, NeverCommits, PauseLimit, AnswerLimit, Allow,
     ];
 
     internal override IReadOnlyList<IReadOnlyList<Field>> Ways { get; } = [[Compose], [Image], [HostCommand]];
@@ -156,6 +158,7 @@ internal sealed class ServiceReader : SectionReader<TeamService>
             OutputContainer = section.Get(OutputContainer)?.Value,
             IsExactlyOnce = section.Get(ExactlyOnce)?.Value ?? false,
             MayExit = section.Get(MayExit)?.Value ?? false,
+            NeedsNoCommits = section.Get(NeverCommits)?.Value ?? false,
             PauseLimit = section.Get(PauseLimit)?.Value ?? TeamService.DefaultPauseLimit,
             StatedAnswerLimit = section.Get(AnswerLimit)?.Value,
             Allowed = Values(section.Get(Allow)),

@@ -15,6 +15,7 @@ service:
   output-container: db
   exactly-once: true
   may-exit: true
+  never-commits: true
   pause-at-most: 30s
   allow: [host-folders]
 steps:

@@ -8,6 +8,9 @@ internal sealed record ServiceCommitsFact(Verdict Verdict) : Fact(ServiceCommits
     /// <summary>The latest commit among the partitions in which it stopped committing; null if it didn't stop.</summary>
     public OffsetCommitted? Last { get; init; }
 
+    /// <summary>Whether its group had members, and not one commit.</summary>
+    public bool HasNeverCommitted { get; init; }
+
     /// <summary>For how long it worked without a commit, and may have; null unless it committed again later.</summary>
     public (TimeSpan Own, TimeSpan Limit)? Pause { get; init; }
 
@@ -25,7 +28,8 @@ internal sealed record ServiceCommitsFact(Verdict Verdict) : Fact(ServiceCommits
 /// Fails if the service works again, but a committed offset stays behind the inputs from before the recovery. Its next
 /// restart would repeat them. The run waits <c>pause-at-most</c> and a commit interval for that. It also fails if the
 /// service worked for longer than that without a commit, while the cluster could serve. If the warm-up didn't see the
-/// interval, it counts as 90 s, or as <c>pause-at-most</c> if that is longer.
+/// interval, it counts as 90 s, or as <c>pause-at-most</c> if that is longer. A group that has members and
+/// never commits fails, too, unless the service has <c>never-commits</c>.
 /// <para>Unless <c>group</c> names it, the service's group is found by the addresses of its members:</para>
 /// <list type="table">
 /// <listheader><term>A group's members</term><description>The group is</description></listheader>
@@ -57,6 +61,11 @@ internal static class ServiceCommits
             return [];
         }
 
+        if (HasNeverCommitted(trial))
+        {
+            return [new(Verdict.Failed) { HasNeverCommitted = true }];
+        }
+
         var groups = CommitProgress.All(trial).Select(commits => (commits.Group, Fact: Decide(trial, fates, commits))).ToList();
         var stopped = groups.Select(group => group.Fact).FirstOrDefault(fact => fact.Last is not null);
         var moving = groups.Where(group => group.Fact.Last is null).Select(group => group.Group).FirstOrDefault();
@@ -64,6 +73,10 @@ internal static class ServiceCommits
             ? [stopped with { Verdict = Verdict.Inconclusive, Alternative = moving }]
             : groups.Take(1).Select(group => group.Fact);
     }
+
+    private static bool HasNeverCommitted(Trial trial) =>
+        trial.ServiceStates is { Service: { Input.Topic: not null, NeedsNoCommits: false }, HasJoined: true } states
+        && !trial.History.Of<OffsetCommitted>().Any(commit => commit.Group == states.Group);
 
     private static ServiceCommitsFact Decide(Trial trial, InputFates fates, CommitProgress commits)
     {

@@ -17,6 +17,14 @@ internal static class ServiceCommitsWords
     public static Finding Describe(ServiceCommitsFact fact, Trial trial)
     {
         var states = trial.ServiceStates;
+        if (fact.HasNeverCommitted)
+        {
+            return fact.Say($"{states.Service.Name} never committed an offset.").For(new(
+                $"Group {states.Group} had members, but no commit. So auto.offset.reset decides where it resumes.",
+                "Commit each offset when its output is written. If the service keeps its offsets elsewhere, "
+                + "use --never-commits (in a scenario: never-commits)."));
+        }
+
         if (fact.Last is not { } last)
         {
             var caveat = states.IsGroupAssumed ? $" {AssumedGroup.Clause(states)}." : "";
