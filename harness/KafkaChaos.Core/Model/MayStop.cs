@@ -40,7 +40,8 @@ internal sealed record MayStop
             return expect.MayStop;
         }
 
-        if (expect.NeedsNoRecovery || scenario.TestsRelease)
+        // A stated may-stop is the narrower wish.
+        if ((expect.NeedsNoRecovery && expect.MayStop is { IsEmpty: true, Layouts: [] }) || scenario.TestsRelease)
         {
             return Anything;
         }

@@ -17,7 +17,8 @@ internal sealed class ExpectationReader : SectionReader<Expectations>
     private static readonly Field<TimeSpan> Recovered = new("recovered-within", Units.Duration,
         "The longest time from the last undo until all replicas are in sync.");
     private static readonly Field<bool> ByItself = new(ByItselfKey, Words.YesNo,
-        "With true, the run must show that the quorum and all writes return before the undo. With false, anything may stop.");
+        "With true, the run must show that the quorum and all writes return before the undo. "
+        + "With false, anything may stop, unless may-stop names less.");
     private static readonly Field<bool> Restarts = new("restarts", Words.Choice(("harmless", true)),
         "With harmless, no restart or upgrade may leave too few replicas in sync to write, for 1s or more.");
     private static readonly Field<IReadOnlyList<Named<TimeSpan?>>> Alerts = new("alerts", new NamedReader<TimeSpan?>("what each alert must do", Words.Text("the name of an alert"), new AlertReader()), "Alerts that must fire, or stay silent.");
