@@ -35,6 +35,9 @@ internal sealed record SendOperation(
     /// <summary>The error of a send that was still waiting for its answer when the run ended.</summary>
     internal const string Unanswered = "no delivery report by the end of the run";
 
+    /// <summary>The error of a send whose client was killed before it told the outcome.</summary>
+    internal const string CutOff = "its client's output was cut off";
+
     /// <summary>Its transaction in the producer, from 0. The <c>outcome</c> is that of the send alone.</summary>
     public long? Transaction { get; init; }
 }

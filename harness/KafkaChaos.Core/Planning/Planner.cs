@@ -110,7 +110,7 @@ internal static class Planner
             given.Reordered ?? Limit.AtMost(idempotent ? 0 : long.MaxValue),
             given.RecoveredWithin ?? bounds.Recovered.Length)
         {
-            Failed = given.Failed ?? Limit.AtMost(long.MaxValue),
+            Failed = given.Failed,
             DeliveredWithin = given.DeliveredWithin ?? bounds.Delivered.Length,
             Alerts = given.Alerts,
         }, said, bounds.Stalls!, bounds);

@@ -98,6 +98,7 @@ internal sealed class AvailabilityTests
         foreach (var (until, verdict) in new[] { (38.2, Verdict.Failed), (36.2, Verdict.Inconclusive) })
         {
             var story = Stalled(S(until), S(43));
+            story.AllowFailedSends();
             story.Change<SendOperation>(send => send.Partition == 2 && send.Scheduled > S(28) && send.Scheduled < S(until), send => send with { Invoked = send.Scheduled, At = S(until), Outcome = Outcome.Unknown, Offset = null });
             _ = verdict == Verdict.Failed ? story.RefutesBy("availability") : story.OnlyObjects("availability", verdict);
         }
@@ -107,6 +108,7 @@ internal sealed class AvailabilityTests
     public void AttemptsThatFailAtOnceAreAttempts()
     {
         var story = Short();
+        story.AllowFailedSends();
         story.Change<SendOperation>(send => send.Partition == 2 && send.Scheduled > S(28) && send.Scheduled < S(43), send => send with { Outcome = Outcome.Failed, Offset = null });
         story.Remove<ReadRecord>(read => read is { Partition: 2, Sequence: > 36 and < 66 });
         story.RefutesBy("availability");

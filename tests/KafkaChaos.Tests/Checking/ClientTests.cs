@@ -71,6 +71,7 @@ internal sealed class ClientTests
         Assert.That(story.OnlyObjects("producer", Verdict.Inconclusive).Statement, Does.Contain("ghost"));
 
         // What certainly failed, or may have, is not written either.
+        story.AllowFailedSends();
         story.Add(story.Sent(0, 5) with { Producer = "ghost.2", Offset = null, Outcome = Outcome.Failed });
         story.IsInconclusiveBy("producer");
         story.Add(story.Sent(0, 5) with { Producer = "ghost.2", Sequence = 6, Offset = null, Outcome = enough });

@@ -96,11 +96,12 @@ public sealed class RunTests
     public void SendsThatFailedAreToldAndLimitedWhereTheScenarioSaysSo()
     {
         var story = new Story(outcome: number => number switch { 20 => Outcome.Failed, 21 => Outcome.Unknown, _ => Outcome.Ok });
-        story.Passes();
-        var finding = story.Find("failed-sends");
+        story.Scenario = story.Scenario with { Expect = story.Scenario.Expect with { Failed = null } };
+        var finding = story.OnlyObjects("failed-sends");
+        Assert.That((finding.Verdict, finding.Measured!.Seen, finding.Measured.Limit), Is.EqualTo((Verdict.Failed, 2d, 0d)));
         Assert.That(finding.Note, Is.EqualTo("2 of 222 sends failed"));
         Assert.That(finding.Figures, Has.One.EqualTo(new Figure("failed", 2, "records")).And.One.EqualTo(new Figure("certainly not written", 1, "records")));
-        Assert.That(finding.Evidence.Single().Text, Is.EqualTo("Local_MsgTimedOut: 2 records"));
+        Assert.That(finding.Evidence[0].Text, Is.EqualTo("Local_MsgTimedOut: 2 records"));
 
         story.Scenario = story.Scenario with { Expect = story.Scenario.Expect with { Failed = Limit.AtMost(2L) } };
         story.Passes();
@@ -113,6 +114,7 @@ public sealed class RunTests
     public void AProducerThatAsksForNoAcknowledgementCannotFail()
     {
         var story = new Story(outcome: _ => Outcome.Unknown);
+        story.Scenario = story.Scenario with { Expect = story.Scenario.Expect with { Failed = null } };
         story.Scenario = story.Scenario with { Load = new Load(story.Scenario.Load!.Producers[0] with { Acks = Acks.None, Idempotence = false }) };
         Assert.That(story.Judge().Findings.Select(one => one.Property), Has.None.EqualTo("failed-sends"));
     }

@@ -26,7 +26,7 @@ internal sealed class Story
 
     /// <param name="partitions">Partition p is led by broker p mod 3 + 1.</param>
     /// <param name="interval">Between two records of a partition, in seconds.</param>
-    /// <param name="outcome">Of the record with that number, over all partitions; each has an offset kept free for it.</param>
+    /// <param name="outcome">Of the record with that number, over all partitions; each has an offset kept free for it. With it, sends may fail.</param>
     internal Story(int partitions = 3, double interval = 0.5, Func<long, Outcome>? outcome = null)
     {
         Scenario = new Scenario(
@@ -38,6 +38,11 @@ internal sealed class Story
             new Expectations(RecoveredWithin: S(12)));
         _interval = interval;
         _outcome = outcome ?? (_ => Outcome.Ok);
+        if (outcome is not null)
+        {
+            AllowFailedSends();
+        }
+
         Tell();
     }
 
@@ -82,6 +87,9 @@ internal sealed class Story
     internal Finding Find(string property) => Judge().Findings.First(finding => finding.Property == property);
 
     internal Story Copy() => new(this);
+
+    internal void AllowFailedSends() =>
+        Scenario = Scenario with { Expect = Scenario.Expect with { Failed = Limit.AtMost(long.MaxValue) } };
 
     internal void Add(HistoryEvent one) => Events.Add(one);
 

@@ -81,7 +81,7 @@ public sealed class VerifiableOutputTests
     {
         Write(Producer, [.. Enumerable.Range(0, 6).Select(Acknowledged), Event("producer_send_error", "\"exception\":\"class org.apache.kafka.common.errors.TimeoutException\",\"message\":\"late\",\"topic\":\"orders\",\"key\":null,\"value\":\"6\"")]);
         var judgement = await JudgedAsync(Producer, Consumer);
-        Assert.That(judgement.Findings.Where(finding => finding.Verdict != Verdict.Passed).Select(finding => finding.Statement), Is.Empty);
+        Assert.That(judgement.Findings.Where(finding => finding.Verdict != Verdict.Passed).Select(finding => (finding.Property, finding.Measured?.Seen)), Is.EqualTo([("failed-sends", (double?)1)]));
         Assert.That(Count(judgement, "unknown", "unknown"), Is.EqualTo(2));
         Assert.That(Count(judgement, "unknown", "found"), Is.EqualTo(2));
         Assert.That(judgement.Findings.First(finding => finding.Property == "recording").Statement, Does.Contain("can't be noticed"));

@@ -12,7 +12,7 @@ public sealed partial class HistoryFormatTests
 {
     private static readonly string[] Conclusive = ["completed", "producer", "unseen", "moved", "duplicated", "reordered", "inconsistent-offsets", "aborted-read", "phantom", "unknown"];
 
-    private static readonly string[] Failed = ["lost"];
+    private static readonly string[] Failed = ["failed-sends", "lost"];
 
     [Test]
     public async Task TheExampleIsReadAndJudgedAsItSays()

@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using KafkaChaos.Checking;
+using KafkaChaos.Model;
 using KafkaChaos.Reports;
 using NUnit.Framework;
 
@@ -23,7 +24,7 @@ internal sealed class NotesOfAPassTests
     [TestCase(80, 80)]
     public async Task Result_HoweverLittleRoomItHas_TellsWhatBecameOfTheSends(int width, int folders)
     {
-        var judgement = await StoredOutages.JudgeAsync(Run);
+        var judgement = await JudgeAllowingFailedSendsAsync();
         var (console, output) = Reports.Sample.Plain(width);
 
         Shown.Result(console, judgement, string.Concat(Enumerable.Repeat("my runs/", folders)) + "report.html");
@@ -36,8 +37,15 @@ internal sealed class NotesOfAPassTests
     [Test]
     public async Task LineOfASuite_TellsTheSame()
     {
-        var line = Remarks.Line(await StoredOutages.JudgeAsync(Run))!;
+        var line = Remarks.Line(await JudgeAllowingFailedSendsAsync())!;
 
         Assert.That(Notes.Where(note => !line.Contains(note, StringComparison.Ordinal)), Is.Empty, line);
+    }
+
+    private static async Task<Judgement> JudgeAllowingFailedSendsAsync()
+    {
+        var run = await StoredOutages.ReadAsync(Run);
+        var expect = run.Scenario.Expect with { Failed = Limit.AtMost(300L) };
+        return (run with { Scenario = run.Scenario with { Expect = expect } }).Judge();
     }
 }

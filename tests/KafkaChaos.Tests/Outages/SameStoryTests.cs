@@ -82,7 +82,7 @@ internal sealed class SameStoryTests
     {
         var run = await StoredOutages.ReadAsync("others/broker-hangs-and-sends-expire");
 
-        var judgement = Judge(run, new() { Failed = isForbidden ? Limit.AtMost(0L) : null });
+        var judgement = Judge(run, new() { Failed = isForbidden ? null : Limit.AtMost(300L) });
 
         Assert.That(judgement.Verdict, Is.EqualTo(verdict));
         Assert.That(judgement.Summary!.Why, Does.Contain("message.timeout.ms=10000").And.Contain("Its session of 14 s had to expire."));

@@ -95,7 +95,7 @@ public sealed class PlannerTests
         }
 
         // Election 2 + 2 ticks, session 10 + 1.5 ticks, controller 2; client 1 + 1 + linger + 1 + 2 intervals of half a second.
-        Assert.That(expect, Is.EqualTo(new Expectations(true, S(6), S(15.75), S(19.755), S(0), Limit.AtMost(0L), Limit.AtMost(0L), Limit.AtMost(0L), S(103.75)) { Failed = Limit.AtMost(long.MaxValue), DeliveredWithin = S(0) }));
+        Assert.That(expect, Is.EqualTo(new Expectations(true, S(6), S(15.75), S(19.755), S(0), Limit.AtMost(0L), Limit.AtMost(0L), Limit.AtMost(0L), S(103.75)) { DeliveredWithin = S(0) }));
         Assert.That(derivations, Has.Some.StartsWith("unavailable at most 19.755 s: ZooKeeper election 2 s + ").And.Contain("session 10 s"));
     }
 
@@ -177,7 +177,7 @@ public sealed class PlannerTests
         string[] optional =
         [
             nameof(expect.FalseHealthAtMost), nameof(expect.StaleLeaderAtMost), nameof(expect.ElectionsAtMost),
-            nameof(expect.ConsumerUnavailableAtMost), nameof(expect.ReadAgain),
+            nameof(expect.ConsumerUnavailableAtMost), nameof(expect.ReadAgain), nameof(expect.Failed),
         ];
         var open = typeof(Expectations).GetProperties().Where(property => property.GetValue(expect) is null);
         Assert.That(open.Select(property => property.Name), Is.EquivalentTo(optional));

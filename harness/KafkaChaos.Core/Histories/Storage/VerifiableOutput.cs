@@ -113,7 +113,7 @@ internal sealed class VerifiableOutput
     private IEnumerable<SendOperation> Sends()
     {
         var found = _found.Where(one => one.Value is not null).GroupBy(one => one.Value!.Value).ToDictionary(one => one.Key, one => one.First());
-        var untold = _hasTotal || _sent.Count == 0 ? [] : found.Where(one => !_sent.ContainsKey(one.Key)).Select(one => (one.Key, Sent: new Sent(one.Value.Topic, one.Value.Partition, null, "not reported", one.Value.Wall)));
+        var untold = _hasTotal || _sent.Count == 0 ? [] : found.Where(one => !_sent.ContainsKey(one.Key)).Select(one => (one.Key, Sent: new Sent(one.Value.Topic, one.Value.Partition, null, SendOperation.CutOff, one.Value.Wall)));
         return _sent.Select(one => (one.Key, Sent: one.Value)).Concat(untold).OrderBy(one => one.Sent.Wall).Select(one => new SendOperation(
             one.Key.Producer, one.Sent.Topic, one.Sent.Partition ?? found.GetValueOrDefault(one.Key)?.Partition ?? 0, one.Key.Sequence, At(one.Sent.Wall), At(one.Sent.Wall),
             one.Sent.Offset is null ? Outcome.Unknown : Outcome.Ok, one.Sent.Offset, one.Sent.Error)

@@ -90,7 +90,7 @@ internal sealed class ProducerReports : IClientReports
     {
         var due = Math.Min(DueBy(_recorder.Now), _transactions?.MostSent ?? long.MaxValue);
         var sent = Math.Max(_highest + 1, _sent ?? due);
-        var error = _sent is null ? "its client's output was cut off" : SendOperation.Unanswered;
+        var error = _sent is null ? SendOperation.CutOff : SendOperation.Unanswered;
         for (var number = 0L; number < sent; number++)
         {
             if (!_reported.Contains(number))

@@ -213,7 +213,8 @@ internal sealed class SpreadPageTests
 
         var run = SpreadRun.Of(recorded)!;
 
-        Assert.That(recorded.Judge().Verdict, Is.EqualTo(Verdict.Passed));
+        var objections = recorded.Judge().Findings.Where(finding => finding.Verdict != Verdict.Passed);
+        Assert.That(objections.Select(finding => finding.Property), Is.EqualTo(["failed-sends"]));
         Assert.That((run.Waits, run.IsInconclusive), Is.EqualTo((true, true)));
     }
 

@@ -16,9 +16,17 @@ internal sealed record FailedSendsFact(Verdict Verdict, Limit<long> Allowed) : F
 
     /// <summary>How many are held against the limit.</summary>
     public long Certain { get; init; }
+
+    /// <summary>How many the default limit leaves out.</summary>
+    public long LeftOut { get; init; }
 }
 
-/// <summary>Counts sends without an acknowledgement, and fails only over the limit <c>failed</c>.</summary>
+/// <summary>
+/// Fails if a send ended with an error. It leaves out the sends that failed in an outage, which
+/// <see href="checks.md#survival"><c>survival</c></see> judges, and those to a topic that may stop. It also leaves out
+/// those of a client that was lost with its zone or gave up. A stated <c>producer.failed</c> is a limit for all sends
+/// without an acknowledgement.
+/// </summary>
 /// <group>Clients</group>
 /// <events>Every <c>send</c>.</events>
 internal static class FailedSends
@@ -27,7 +35,7 @@ internal static class FailedSends
 
     public static IEnumerable<FailedSendsFact> Check(Trial trial) =>
         trial.Scenario.Load is { } load && load.Producers.Any(producer => producer.Acks != Acks.None)
-            ? [Decide(trial, Measure(trial))]
+            ? [Decide(trial)]
             : [];
 
     public static IEnumerable<SentAnomaly> Unacknowledged(Trial trial) =>
@@ -48,7 +56,46 @@ internal static class FailedSends
     private static bool Counts(Trial trial, ProducerSession session) =>
         trial.Scenario.Load!.AcksOf(session.Producer) != Acks.None && !trial.Scenario.Expect.IsOfTeam(session.Producer);
 
-    private static FailedSendsFact Measure(Trial trial)
+    /// <summary>The sends that fail a run without a stated limit.</summary>
+    private static IEnumerable<SentAnomaly> Unallowed(Trial trial)
+    {
+        // Most runs have none, and so needn't read all of their sends again.
+        if (!Unacknowledged(trial).Any())
+        {
+            return [];
+        }
+
+        var (named, load) = (MayStop.NamedBy(trial.Scenario), trial.Scenario.Load!);
+        var gaveUp = trial.History.Of<ProducerFailed>().Select(failure => failure.Producer).ToHashSet();
+        var unreported = trial.History.Of<SendOperation>()
+            .Where(send => send.Error is SendOperation.Unanswered or SendOperation.CutOff)
+            .Select(send => (send.Producer, send.Topic, send.Partition, send.Sequence))
+            .ToHashSet();
+        return
+            from sent in Unacknowledged(trial)
+            where !named.HasTopic(sent.Log.Topic) && !gaveUp.Contains(sent.Session.Producer)
+            where !unreported.Contains((sent.Session.Producer, sent.Log.Topic, sent.Log.Partition, sent.Record.Sequence))
+            group sent by (sent.Log, sent.Session) into ofSession
+            let producer = load.Producers.FirstOrDefault(known => load.IsOf(known, ofSession.Key.Session.Producer))
+            let excused = producer is null ? [] : StandstillsOf(trial, producer, ofSession.Key.Log)
+            from sent in ofSession
+            where !excused.Exists(time => time.Contains(sent.Record.At))
+            select sent;
+    }
+
+    // A client can report the failure of an earlier send just after its next success.
+    private static List<Span> StandstillsOf(Trial trial, ProducerLoad producer, PartitionLog log)
+    {
+        var outages = trial.Incidents.Outages
+            .Where(outage => outage.Stall.Client == producer.Name && $"{outage.Stall.Partition}" == log.Name)
+            .Select(outage => outage.Span);
+        var absences = ClientPresence.Absences(trial.Scenario, producer.Program, trial.History)
+            .Select(absence => new Span(absence.From, absence.To));
+        var margin = LongWaits.Notable;
+        return [.. outages.Concat(absences).Select(time => new Span(time.From - margin, time.To + margin))];
+    }
+
+    private static FailedSendsFact Measure(Trial trial, long counted)
     {
         var ledger = trial.Ledger;
         var sessions = ledger.Logs.SelectMany(log => log.Sessions)
@@ -60,21 +107,26 @@ internal static class FailedSends
 
         // A run that completes gives each send all of its time. In any other, those without an answer may yet have succeeded.
         var isComplete = RunCauses.Of(trial.History) is null;
-        return new(Verdict.Inconclusive, trial.Expect.Failed ?? Limit.AtMost(long.MaxValue))
+        var isLimitStated = trial.Expect.Failed is not null;
+        return new(Verdict.Inconclusive, trial.Expect.Failed ?? Limit.AtMost(0L))
         {
             Sent = sent,
             Failed = unacknowledged - unanswered,
             Unanswered = unanswered,
-            Certain = isComplete ? unacknowledged : unacknowledged - unanswered,
-            IsLimitStated = trial.Scenario.Expect.Failed is not null,
+            Certain = Math.Min(counted, isComplete && isLimitStated ? unacknowledged : unacknowledged - unanswered),
+            LeftOut = Math.Max(0, unacknowledged - counted),
+            IsLimitStated = isLimitStated,
         };
     }
 
-    private static FailedSendsFact Decide(Trial trial, FailedSendsFact seen)
+    private static FailedSendsFact Decide(Trial trial)
     {
-        var inDoubt = seen.Allowed.Allows(seen.Certain) != seen.Allowed.Allows(seen.Failed + seen.Unanswered);
+        var counted = trial.Expect.Failed is null ? Unallowed(trial) : Unacknowledged(trial);
+        var seen = Measure(trial, counted.LongCount());
+        var atWorst = seen.Failed + seen.Unanswered - seen.LeftOut;
+        var inDoubt = seen.Allowed.Allows(seen.Certain) != seen.Allowed.Allows(atWorst);
         var failures =
-            from failed in Unacknowledged(trial)
+            from failed in counted
             let pauseEnded = failed.Session.Acknowledgements.First(failed.Record.At)
             group failed.Record.At by (failed.Log.Topic, pauseEnded) into times
             let when = new Span(times.Min() - Timeline.ClockTolerance, times.Max())

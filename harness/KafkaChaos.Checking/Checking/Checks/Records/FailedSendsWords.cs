@@ -29,7 +29,8 @@ internal static class FailedSendsWords
 
         var (hasPassed, outcome) = (fact.Verdict == Verdict.Passed, Outcome(fact));
         var evidence = Errors(ledger).Concat(hasPassed ? [] : Unacknowledged(trial));
-        var finding = fact.Say($"{outcome} ({FindingText.Allowed(fact.Allowed)}).", figures, evidence)
+        var statement = $"{outcome} ({FindingText.Allowed(fact.Allowed)}).{FindingText.Beside(fact.LeftOut)}";
+        var finding = fact.Say(statement, figures, evidence)
             .Against(fact.Certain, fact.Allowed)
             .WhereInDoubt(cutOff)
             .WhereFailed(() => OfExpiry(trial) ?? Explain(ledger));
