@@ -34,7 +34,8 @@ internal static class ZooKeeperContainer
         var list = ListVariables.Select(variables.GetValueOrDefault).FirstOrDefault(text => text is { Length: > 0 });
         var members = MemberLists.OfSettings(settings) is { Count: > 0 } lines ? lines : MemberLists.OfImages(list);
         var isComputed = members is [{ Host: var only }] && Expressions.Is(only);
-        var defaults = container.Image.IsOfficialZooKeeper && mounted.File is null ? Vendor.ZooKeeperImage.Fill(settings) : [];
+        var ofOfficialImage = mounted.File is null ? Vendor.ZooKeeperImage : Vendor.ZooKeeper;
+        var defaults = container.Image.IsOfficialZooKeeper ? ofOfficialImage.Fill(settings) : [];
         var hasOwnImage = !container.IsBuilt && !container.Image.Name.Contains("kafka", StringComparison.Ordinal);
         if (container.Image.IsOfficialZooKeeper && mounted.File is null && members.Any(member => member.Client is null))
         {

@@ -18,7 +18,7 @@ internal static class PropertiesReader
     public static IReadOnlyList<FoundCluster> Read(IReadOnlyList<Source> files)
     {
         var names = NamesOf([.. files.Select(file => file.Path)]);
-        var servers = WithDynamicMembers([.. files.Zip(names, Read)]);
+        var servers = WithDynamicMembers([.. files.Zip(names, Read)]).ConvertAll(WithDefaultTick);
 
         // A trial on one machine, however many processes it has.
         if (servers.Count > 1 && servers.TrueForAll(IsLocal))
@@ -64,6 +64,13 @@ internal static class PropertiesReader
             };
         var id = server.IsZooKeeper ? IdBeside(file.Path) ?? server.Id : server.Id;
         return server with { Id = id, File = Path.GetFileName(file.Path) };
+    }
+
+    private static Server WithDefaultTick(Server server)
+    {
+        var settings = new Dictionary<string, string>(server.Settings);
+        var remarks = server.IsZooKeeper ? Vendor.ZooKeeper.Fill(settings) : [];
+        return server with { Settings = settings, Remarks = [.. server.Remarks, .. remarks] };
     }
 
     // Beside the files of several members, one myid can't be that of all.

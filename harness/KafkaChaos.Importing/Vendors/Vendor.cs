@@ -39,6 +39,10 @@ internal sealed record Vendor(string Name, string Source, Part Part, params (str
         "Amazon MSK with Express brokers", "MSK Developer Guide, Express brokers read-only configurations", Part.Kafka,
         (Mention.DefaultReplication, "3"), (Mention.Minimum, "2"), (TransactionMinimum, "2"), (Mention.Unclean, "false"));
 
+    // A run has the shorter tick of ZooKeeper's sample configuration unless its topology states one.
+    public static Vendor ZooKeeper { get; } = new(
+        "ZooKeeper", "apache/zookeeper, ZooKeeperServer.java", Part.ZooKeeper, ("tickTime", Model.Defaults.Theirs("tickTime")));
+
     public static Vendor ZooKeeperImage { get; } = new(
         "ZooKeeper's official image", "31z4/zookeeper-docker, README.md", Part.ZooKeeper, ("tickTime", "2000"), ("initLimit", "5"), ("syncLimit", "2"));
 
