@@ -59,22 +59,12 @@ internal static class FailedSends
     /// <summary>The sends that fail a run without a stated limit.</summary>
     private static IEnumerable<SentAnomaly> Unallowed(Trial trial)
     {
-        // Most runs have none, and so needn't read all of their sends again.
-        if (!Unacknowledged(trial).Any())
-        {
-            return [];
-        }
-
         var (named, load) = (MayStop.NamedBy(trial.Scenario), trial.Scenario.Load!);
         var gaveUp = trial.History.Of<ProducerFailed>().Select(failure => failure.Producer).ToHashSet();
-        var unreported = trial.History.Of<SendOperation>()
-            .Where(send => send.Error is SendOperation.Unanswered or SendOperation.CutOff)
-            .Select(send => (send.Producer, send.Topic, send.Partition, send.Sequence))
-            .ToHashSet();
         return
             from sent in Unacknowledged(trial)
             where !named.HasTopic(sent.Log.Topic) && !gaveUp.Contains(sent.Session.Producer)
-            where !unreported.Contains((sent.Session.Producer, sent.Log.Topic, sent.Log.Partition, sent.Record.Sequence))
+            where !sent.Session.Unanswered.Contains(sent.Record.Sequence)
             group sent by (sent.Log, sent.Session) into ofSession
             let producer = load.Producers.FirstOrDefault(known => load.IsOf(known, ofSession.Key.Session.Producer))
             let excused = producer is null ? [] : StandstillsOf(trial, producer, ofSession.Key.Log)

@@ -39,6 +39,9 @@ internal sealed class ProducerSession(string producer, int index)
     /// <summary>The acknowledgements that took long.</summary>
     public LongWaits SlowSends { get; } = new();
 
+    /// <summary>The sequences of the sends whose outcome its client never told.</summary>
+    public HashSet<long> Unanswered { get; } = [];
+
     /// <summary>Whether it writes transactions.</summary>
     public bool Transacts { get; private set; }
 
@@ -102,6 +105,11 @@ internal sealed class ProducerSession(string producer, int index)
         FirstInvoked = send.Invoked < FirstInvoked ? send.Invoked : FirstInvoked;
         LastInvoked = send.Invoked > LastInvoked ? send.Invoked : LastInvoked;
         LastOutcome = known > LastOutcome ? known : LastOutcome;
+        if (send.Error is SendOperation.Unanswered or SendOperation.CutOff)
+        {
+            Unanswered.Add(send.Sequence!.Value);
+        }
+
         if (send.Outcome != Outcome.Ok)
         {
             return;
