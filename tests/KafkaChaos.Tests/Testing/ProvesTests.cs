@@ -11,6 +11,7 @@ internal sealed class ProvesTests
 {
     private const string WithoutMajority = "five-voters-listed-three-run";
     private const string Inconclusive = "others/late-retransmission";
+    private const string LateOnABusyMachine = "others/node-pool-drain-does-not-wait";
 
     [TestCase(nameof(Proves.QuorumSurvived), "offsets-with-one-replica", true)]
     [TestCase(nameof(Proves.QuorumSurvived), WithoutMajority, false)]
@@ -23,6 +24,7 @@ internal sealed class ProvesTests
     [TestCase(nameof(Proves.ProducersContinued), "cut-clients-off-from-a-leader", false)]
     [TestCase(nameof(Proves.NoRecordLost), "coordinator-loses-power", true)]
     [TestCase(nameof(Proves.NoRecordLost), "all-brokers-lose-power", false)]
+    [TestCase(nameof(Proves.NoRecordLost), LateOnABusyMachine, true)]
     [TestCase(nameof(Proves.NoDamage), "coordinator-loses-power", true)]
     [TestCase(nameof(Proves.NoDamage), WithoutMajority, false)]
     public async Task Constraint_OnAStoredRun_SaysWhatHappened(string name, string run, bool holds) =>
@@ -31,7 +33,9 @@ internal sealed class ProvesTests
     [TestCase(nameof(Proves.QuorumLeaderElected), "offsets-with-one-replica")]
     [TestCase(nameof(Proves.PartitionLeadersElected), "cut-clients-off-from-a-leader")]
     [TestCase(nameof(Proves.NoRecordLost), Inconclusive)]
+    [TestCase(nameof(Proves.NoRecordLost), "others/host-exit-beside-a-stall")]
     [TestCase(nameof(Proves.NoDamage), Inconclusive)]
+    [TestCase(nameof(Proves.NoDamage), LateOnABusyMachine)]
     public async Task Constraint_WithoutEvidence_IsNotGreenEvenIfNegated(string name, string stored)
     {
         var run = (await StoredOutages.ReadAsync(stored)).AllowingOutages().Judge();

@@ -62,12 +62,8 @@ public sealed class RecordsResult
 
     private IEnumerable<ProducerSession> Sessions => _ledger.Logs.SelectMany(log => log.Sessions);
 
-    private void RequireWholeRead()
-    {
-        _scope.RequireConclusive(
-            Subject, Checking.Lost.Property, Unseen.Property, LostOnDisk.Property, AnomalyIds.Duplicated, PrefillCheck.Property);
-        _scope.RequireAllRead(Subject);
-    }
+    private void RequireWholeRead() => _scope.RequireAllRead(
+        Subject, Checking.Lost.Property, Unseen.Property, LostOnDisk.Property, AnomalyIds.Duplicated, PrefillCheck.Property);
 
     private long CountDuplicates()
     {

@@ -76,9 +76,16 @@ internal sealed class ResultScope
     public void RequireConclusive(string subject, params string[] checks) =>
         Refuse(subject, checks, verdict => verdict == Verdict.Inconclusive);
 
-    /// <summary>Throws if records were not read back.</summary>
-    public void RequireAllRead(string subject)
+    /// <summary>Throws if a doubt touches the records, or if some were not read back.</summary>
+    /// <remarks>A time limit that may have been missed says nothing about what the final read found.</remarks>
+    public void RequireAllRead(string subject, params string[] checks)
     {
+        var doubts = _judgement.Findings.Where(finding => finding.Verdict == Verdict.Inconclusive).ToList();
+        if (doubts.Count == 0 || !doubts.TrueForAll(IsOnlyLate))
+        {
+            RequireConclusive(subject, checks);
+        }
+
         if (_judgement.Impact is { LostRecords: null, UnreadRecords: var unread })
         {
             throw NotMeasured(subject, $"The read didn't reach {Plurals.Count(unread, "record")}.");
@@ -95,6 +102,11 @@ internal sealed class ResultScope
 
     public InvalidOperationException NotMeasured(string subject, string reason) =>
         new($"There is no result for {subject}{(Step is null ? "" : $" in step {Step + 1}")}. {reason}");
+
+    private static bool IsOnlyLate(Finding finding) =>
+        finding.Fact is { Objections: [_, ..] objections } fact
+        && (fact with { Objections = [] }).Verdict == Verdict.Passed
+        && objections.All(objection => objection.Harm == HarmKind.Delay);
 
     private static string Print(Func<object> read)
     {
