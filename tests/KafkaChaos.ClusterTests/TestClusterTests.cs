@@ -164,7 +164,7 @@ public sealed class TestClusterTests : ClusterTest
         Assert.That(second.NotChecked, Has.None.Contains("strict"));
         Assert.That(first.Records.Lost, Is.Positive.And.EqualTo(whole.Records.Lost));
         Assert.That(second is { Outage: null, Records.Lost: 0 }, $"{second}");
-        Assert.That(new[] { first, second, whole }.Where(run => run.Verdict != Verdict.Passed), Is.Empty);
+        Assert.That((first.Verdict, second.Verdict, whole.Verdict), Is.EqualTo((Verdict.Failed, Verdict.Passed, Verdict.Failed)));
     }
 
     [Test]

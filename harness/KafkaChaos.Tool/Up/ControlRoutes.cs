@@ -5,7 +5,12 @@ namespace KafkaChaos.Tool;
 /// <summary>What each path below <c>KAFKACHAOS_URL</c> does. Requests come here only after the guards of the server.</summary>
 internal sealed class ControlRoutes(IClusterControl cluster)
 {
+    private const string Paths = "/steps, /wait, /reset, /count and /expect-damage";
+
     private readonly LiveRoutes? _live = cluster is ILiveCluster shown ? new(shown) : null;
+
+    /// <summary>Whether a test, or the live page, has said that it means to lose records.</summary>
+    public bool ExpectsDamage { get; private set; }
 
     /// <param name="method">Such as <c>GET</c>. Only <c>POST</c> may change anything.</param>
     /// <param name="path">What follows the token, without slashes at its ends.</param>
@@ -15,7 +20,7 @@ internal sealed class ControlRoutes(IClusterControl cluster)
     {
         try
         {
-            if ((method, path) is ("POST", "reset" or "count"))
+            if ((method, path) is ("POST", "reset" or "count" or "expect-damage"))
             {
                 StepJson.RequireEmpty(body);
             }
@@ -37,8 +42,16 @@ internal sealed class ControlRoutes(IClusterControl cluster)
         ("POST", "steps") => ControlReply.Of(await cluster.TakeAsync(StepJson.Parse(body))),
         ("POST", "wait") => ControlReply.Of(await cluster.WaitAsync(StepJson.ParseWait(body))),
         ("POST", "reset") => ControlReply.Of(await cluster.ResetAsync()),
-        (_, "") => ControlReply.Error(HttpStatusCode.MethodNotAllowed, "use GET here, or POST to /steps, /wait, /reset or /count"),
-        (_, "steps" or "wait" or "reset" or "count") => ControlReply.Error(HttpStatusCode.MethodNotAllowed, "use POST here"),
-        _ => ControlReply.Error(HttpStatusCode.NotFound, "there are only /steps, /wait, /reset and /count"),
+        ("POST", "expect-damage") => ExpectDamage(),
+        (_, "") => ControlReply.Error(HttpStatusCode.MethodNotAllowed, $"use GET here, or POST to one of {Paths}"),
+        (_, "steps" or "wait" or "reset" or "count" or "expect-damage") =>
+            ControlReply.Error(HttpStatusCode.MethodNotAllowed, "use POST here"),
+        _ => ControlReply.Error(HttpStatusCode.NotFound, $"there are only {Paths}"),
     };
+
+    private ControlReply ExpectDamage()
+    {
+        ExpectsDamage = true;
+        return ControlReply.Of(new(StepOutcome.Done));
+    }
 }

@@ -32,6 +32,9 @@ internal sealed class ControlServer : IDisposable
     /// <summary>The secret in every path. Nothing may write it into the run folder.</summary>
     public string Token { get; } = RandomNumberGenerator.GetHexString(32, lowercase: true);
 
+    /// <inheritdoc cref="ControlRoutes.ExpectsDamage"/>
+    public bool ExpectsDamage => _routes.ExpectsDamage;
+
     /// <summary>The value of <c>KAFKACHAOS_URL</c>.</summary>
     public string Url => UrlAt(Port);
 

@@ -74,20 +74,6 @@ internal sealed class UpVerb : Verb
         SetAction(RunAsync);
     }
 
-    /// <summary>The command's code comes first, because a test may have an outage that is too short to judge, or none.</summary>
-    /// <param name="command">Its exit code; 0 if there is no command.</param>
-    /// <param name="run">What the run came to.</param>
-    /// <param name="wasAborted">Whether the run ended before anybody asked it to.</param>
-    /// <param name="canPass">False if a request failed, which the test may have overlooked.</param>
-    internal static int ExitCodeOf(int command, RunResult run, bool wasAborted, bool canPass) => run switch
-    {
-        { Cancelled: true } => ExitCode.Cancelled,
-        _ when command != 0 => command,
-        { Judgement.Verdict: Verdict.Failed } => ExitCode.Failed,
-        _ when wasAborted => ExitCode.Environment,
-        _ => canPass ? ExitCode.Passed : ExitCode.Inconclusive,
-    };
-
     /// <summary>Does on the user's machine what the same command asks for from Docker's.</summary>
     internal async Task<object> AnswerAsync(ParseResult parsed, LinkRequest request, CancellationToken stop) => request switch
     {
@@ -131,10 +117,7 @@ internal sealed class UpVerb : Verb
         var view = new PlainProgress(Console.Error) { ShowsStatus = false, IsVerbose = true };
         using var signals = new UpSignals { Ending = () => view.Say(Ending) };
         token.ThrowIfCancellationRequested();
-        RunResult run;
-        int commandCode;
-        bool wasAborted;
-        bool canPass;
+        UpOutcome outcome;
         string? scenario;
         using (view)
         {
@@ -148,24 +131,28 @@ internal sealed class UpVerb : Verb
             Say(view, localhost.Notes);
             await (parsed.GetValue(_open) ? OpenAsync(url, signals.Abort) : Task.CompletedTask);
             var addresses = new LinkRequest.RunCommand(localhost.Bootstrap, url, localhost.ZooKeeperConnect);
-            commandCode = await ServeAsync(session, command, isAttached, addresses, fence, signals, view);
+            var commandCode = await ServeAsync(session, command, isAttached, addresses, fence, signals, view);
 
-            wasAborted = session.Completion.IsCompleted;
+            var wasAborted = session.Completion.IsCompleted;
             session.End();
-            run = await session.Completion;
+            outcome = new(await session.Completion, commandCode)
+            {
+                WasAborted = wasAborted,
+                HasFailedRequest = !session.CanPass,
+                ExpectsDamage = server.ExpectsDamage,
+            };
             scenario = session.SavedScenario;
-            canPass = session.CanPass;
         }
 
-        return await ReportAsync(parsed, run, scenario, commandCode, wasAborted, canPass);
+        return await ReportAsync(parsed, outcome, scenario);
     }
 
     /// <returns>The exit code.</returns>
-    private async Task<int> ReportAsync(
-        ParseResult parsed, RunResult run, string? scenario, int commandCode, bool wasAborted, bool canPass)
+    private async Task<int> ReportAsync(ParseResult parsed, UpOutcome outcome, string? scenario)
     {
-        var code = ExitCodeOf(commandCode, run, wasAborted, canPass);
-        var wasUneventful = scenario is null && ExitCodeOf(command: 0, run, wasAborted, canPass) == ExitCode.Passed;
+        var (run, commandCode) = outcome;
+        var code = outcome.Code;
+        var wasUneventful = scenario is null && outcome.CodeOfRun == ExitCode.Passed;
         if (wasUneventful && _result.AreBrief(parsed))
         {
             Console.WriteLine("Your tests asked for no fault, so there is nothing to judge.");
@@ -178,6 +165,11 @@ internal sealed class UpVerb : Verb
         if (scenario is not null && _result.AreForPeople(parsed))
         {
             Console.WriteLine($"To take the same steps again: {SafeText.Line(BuiltIns.CommandOf([scenario]))}");
+        }
+
+        if (outcome.Explanation is { } explanation && _result.AreForPeople(parsed))
+        {
+            Console.WriteLine(explanation);
         }
 
         // The verdict is only about the cluster, and must not be the last word on tests that failed.

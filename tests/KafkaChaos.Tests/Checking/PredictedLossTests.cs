@@ -117,7 +117,7 @@ internal sealed class PredictedLossTests
         var trial = Healthy().Do(12, Fault.Kill, A, C).Do(16, Fault.Start, A, C).Trial;
         var pause = new Objection(HarmKind.Outage, new(S(from), S(from + 5))) { Topic = Story.Topic };
 
-        Assert.That(new PredictedHarm(trial).Includes(pause), Is.EqualTo(isPredicted));
+        Assert.That(new PredictedHarm(trial).IsOutage(pause), Is.EqualTo(isPredicted));
     }
 
     [Test]
@@ -141,7 +141,7 @@ internal sealed class PredictedLossTests
     }
 
     private static bool IsPredicted(Story story, string topic = Story.Topic) =>
-        new PredictedHarm(story.Trial).Includes(new(HarmKind.Loss) { Topic = topic });
+        new FaultPredictions(story.Trial).PredictsLoss(topic, isCertain: false);
 
     /// <summary>The last partition becomes a topic of its own.</summary>
     private static Story WithSecondTopic(Story story)

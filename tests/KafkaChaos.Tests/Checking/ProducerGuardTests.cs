@@ -26,19 +26,6 @@ internal sealed class ProducerGuardTests
         Assert.That(Find(story).Verdict, Is.EqualTo(verdict));
     }
 
-    // A twin's predicted loss excuses only what is a loss, and only in its own topic.
-    [TestCase(OutOfSequence, true)]
-    [TestCase("fenced", false)]
-    public void Client_OfTheSecondProducerGivesUp_HarmsThatProducersTopic(string why, bool isLoss)
-    {
-        var story = BesideIdleProducer();
-        story.Add(new ProducerFailed("writer.1", ProducerFailure.Fatal, why) { At = S(47) });
-
-        var objection = Producer.Check(story.Trial).Single().Objections.Single();
-
-        Assert.That((objection.Topic, objection.Harm == HarmKind.Loss), Is.EqualTo((Story.Topic, isLoss)));
-    }
-
     [Test]
     public void Producer_NeverWritesBesideOneThatDoes_IsIdle()
     {

@@ -38,7 +38,7 @@ public sealed class PropertyTests
     public void ACheckerThatBreaksIsNamedAsItsProperty()
     {
         var trial = new Story().Trial;
-        var broken = Judge.Of(trial.Expecting(null!), [Checks.Of("duplicated")]).Findings.Single();
+        var broken = Judge.Of(new Trial(trial.Scenario, trial.History, null!), [Checks.Of("duplicated")]).Findings.Single();
         Assert.That(broken, Has.Property(nameof(Finding.Property)).EqualTo("duplicated").And.Property(nameof(Finding.Verdict)).EqualTo(Verdict.Inconclusive));
     }
 

@@ -8,7 +8,7 @@ using static KafkaChaos.Tests.Checking.Moment;
 
 namespace KafkaChaos.Tests.Checking;
 
-/// <summary>A twin's damage is excused only as far as the plan predicts it. This twin needs two of its three replicas.</summary>
+/// <summary>A twin's outage is excused as far as the plan predicts it, and its loss never. It needs two of three replicas.</summary>
 internal sealed class TwinPredictionTests
 {
     // The timeouts allow 26 s for an election, the brokers' way to the new leader, and a session.
@@ -36,32 +36,39 @@ internal sealed class TwinPredictionTests
         Assert.That(OfTwin("availability", story), Is.EqualTo(verdict));
     }
 
+    [Test]
+    public void Loss_ThatThePlanPredicts_Fails() =>
+        Assert.That(OfTwin("lost", AllWiped().Lose(10)), Is.EqualTo(Verdict.Failed));
+
     // The wipe is done at 30 s, but takes nothing that was written after the start at 22 s.
-    [TestCase(10, Verdict.Passed)]
-    [TestCase(30, Verdict.Failed)]
-    public void Loss_EveryBrokerIsWiped_IsExcusedOnlyForRecordsFromBeforeTheirStart(long sequence, Verdict verdict) =>
-        Assert.That(OfTwin("lost", AllWiped().Lose(sequence)), Is.EqualTo(verdict));
+    [TestCase(10, ExpectedResult = true)]
+    [TestCase(30, ExpectedResult = false)]
+    public bool Loss_EveryBrokerIsWiped_IsPredictedOnlyForRecordsFromBeforeTheirStart(long sequence) =>
+        IsLossPredicted(AllWiped().Lose(sequence));
 
     // A broker answers a record that is sent again as a duplicate, without an offset, although it has lost the first.
-    [TestCase(false, Verdict.Passed)]
-    [TestCase(true, Verdict.Failed)]
-    public void Loss_LaterRecordIsGoneBesideAPredictedOne_IsExcusedOnlyWithoutAnOffset(bool hasOffset, Verdict verdict)
+    [TestCase(false, ExpectedResult = true)]
+    [TestCase(true, ExpectedResult = false)]
+    public bool Loss_LaterRecordIsGoneBesideAPredictedOne_IsPredictedOnlyWithoutAnOffset(bool hasOffset)
     {
         var story = AllWiped().Lose(10).Lose(30);
         story.Change<SendOperation>(
             send => !hasOffset && send is { Partition: 0, Sequence: 30 }, send => send with { Offset = null });
 
-        Assert.That(OfTwin("lost", story), Is.EqualTo(verdict));
+        return IsLossPredicted(story);
     }
 
     // Broker 2 still had the record, so the election of broker 3 took it, and not the wipe.
     [Test]
-    public void Loss_LeaderIsWipedAndAReplicaOutOfSyncTakesOver_IsNotExcused()
+    public void Loss_LeaderIsWipedAndAReplicaOutOfSyncTakesOver_IsNotPredicted()
     {
         var story = Healthy().Lead(11, 1, [1, 2]).Cycle(Fault.Wipe, 20, 22, 30, A).Lead(21, 3, [3]).Lead(31, 3, [1, 2, 3]);
 
-        Assert.That(OfTwin("lost", story.Lose(10)), Is.EqualTo(Verdict.Failed));
+        Assert.That(IsLossPredicted(story.Lose(10)), Is.False);
     }
+
+    private static bool IsLossPredicted(Story story) =>
+        new FaultPredictions(story.Trial).PredictsLoss(story.Scenario.Topology.Topics[0].Name, isCertain: false);
 
     private static Story AllWiped() => Healthy().Cycle(Fault.Wipe, 20, 22, 30, A, B, C).HoldRecords(20, 24);
 

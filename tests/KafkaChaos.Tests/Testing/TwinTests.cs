@@ -1,5 +1,4 @@
 using KafkaChaos.Checking;
-using KafkaChaos.Histories;
 using KafkaChaos.Model;
 using KafkaChaos.Scenarios;
 using KafkaChaos.Tests.Outages;
@@ -67,27 +66,13 @@ internal sealed class TwinTests
     }
 
     [Test]
-    public async Task PredictedDamage_IsMeasuredAndNamesTheUsersTopics_ButFailsNothing()
+    public async Task PredictedDamage_NamesTheUsersTopics_AndFailsOnlyByItsLostRecords()
     {
         var run = (await ReadSessionAsync()).Judge();
 
-        Assert.That(run.Verdict, Is.EqualTo(Verdict.Passed), $"{run}");
+        Assert.That(run.Verdict, Is.EqualTo(Verdict.Failed), $"{run}");
+        Assert.That(Judge.Of(run.Trial!.AllowingLosses()).Verdict, Is.EqualTo(Verdict.Passed));
         Assert.That(run.Outage, Does.Contain("The same holds for scratch and orders. scratch would have lost"));
         Assert.That(run, !Proves.ProducersContinued & !Proves.NoRecordLost & !Proves.NoDamage & Proves.QuorumSurvived);
-        Assert.That($"{run}", Does.StartWith("Passed with expected damage").And.Contain("why: ").And.Contain("do: "));
-    }
-
-    [TestCase("kafkachaos-load")]
-    [TestCase("kafkachaos-twin-of-western")]
-    public async Task LostRecords_ThatNobodyPredicted_FailBesideAnExcusedTwin(string topic)
-    {
-        var stored = await ReadSessionAsync();
-        var last = stored.History.Of<SendOperation>().Last(send => send.Topic == topic);
-        var unread = last with { Sequence = last.Sequence + 1, Offset = last.Offset + 1 };
-        var events = stored.History.Events.SelectMany(recorded => recorded == last ? [last, unread] : new[] { recorded });
-
-        var run = (stored with { History = new History(events).Without(_ => false) }).Judge();
-
-        Assert.That(run.Verdict, Is.EqualTo(Verdict.Failed), $"{run}");
     }
 }

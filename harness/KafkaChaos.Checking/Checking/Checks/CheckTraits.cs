@@ -43,7 +43,7 @@ internal enum ExcusedBy
     /// <summary>The fault may have missed a node.</summary>
     NoProof = 4,
 
-    /// <summary>The plan predicts that harm for a twin, to which nobody asked KafkaChaos to write.</summary>
+    /// <summary>The plan predicts that outage for a twin, to which nobody asked KafkaChaos to write.</summary>
     Twin = 8,
 
     /// <summary>The scenario accepts what the fault did: an outage, or the loss of a topic's records.</summary>

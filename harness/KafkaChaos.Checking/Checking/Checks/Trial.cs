@@ -30,7 +30,9 @@ internal sealed class Trial(Scenario scenario, History history, Expectations exp
     public IReadOnlyList<LeaderElections> LeaderElections =>
         field ?? Keep(ref field, Checking.LeaderElections.Measure(this));
 
-    public Trial Expecting(Expectations other) => new(Scenario, History, other) { Bounds = Bounds };
+    /// <summary>The same run, in which any number of records may be lost.</summary>
+    public Trial AllowingLosses() =>
+        new(Scenario, History, Expect with { Lost = new Limit<long>(Comparison.AtLeast, 0) }) { Bounds = Bounds };
 
     public override StallLimit? DeliveryLimitOf(ConsumerLoad? consumer, string topic) =>
         WaitLimits.OfConsumers(this, consumer, topic);

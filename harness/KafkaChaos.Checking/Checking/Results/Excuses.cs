@@ -38,7 +38,7 @@ internal sealed class Excuses(Trial trial, ExcusedBy allowed)
 
         if (TopicsOf(byIsPredicted[true]) is { } twins)
         {
-            finding = LeaveOut(finding, $"the predicted damage of {twins}");
+            finding = LeaveOut(finding, $"the predicted outage of {twins}");
         }
 
         return TopicsOf(byIsAcceptedLoss[true]) is { } losing
@@ -82,7 +82,7 @@ internal sealed class Excuses(Trial trial, ExcusedBy allowed)
     private bool IsPredicted(Objection objection) =>
         allowed.HasFlag(ExcusedBy.Twin)
         && trial.Scenario.Topology.Topics.Any(topic => topic.IsTwin && topic.Name == objection.Topic)
-        && new PredictedHarm(trial).Includes(objection);
+        && new PredictedHarm(trial).IsOutage(objection);
 
     private Doubt? OfHostExit(Objection objection)
     {

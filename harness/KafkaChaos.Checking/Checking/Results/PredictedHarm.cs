@@ -20,12 +20,9 @@ internal sealed class PredictedHarm(Trial trial)
     public static IReadOnlyList<Finding> Unpredicted(Trial trial, IReadOnlyList<Finding> findings) =>
         [.. findings.Where(IsFailed).Except(new PredictedHarm(trial).FailedByLoss(findings, isCertain: true))];
 
-    public bool Includes(Objection objection) => objection switch
-    {
-        { Harm: HarmKind.Loss, Topic: { } topic } => _plan.PredictsLoss(topic, isCertain: false),
-        { Harm: HarmKind.Outage or HarmKind.Delay, Topic: { } topic, When: { } when } => _plan.PredictsOutage(topic, when),
-        _ => false,
-    };
+    public bool IsOutage(Objection objection) =>
+        objection is { Harm: HarmKind.Outage or HarmKind.Delay, Topic: { } topic, When: { } when }
+        && _plan.PredictsOutage(topic, when);
 
     private static bool IsFailed(Finding finding) => finding.Verdict == Verdict.Failed;
 
@@ -40,7 +37,7 @@ internal sealed class PredictedHarm(Trial trial)
         }
 
         // A check that no longer fails once the loss is allowed has failed by nothing else.
-        var allowing = trial.Expecting(trial.Expect with { Lost = new Limit<long>(Comparison.AtLeast, 0) });
+        var allowing = trial.AllowingLosses();
         return failed.FindAll(finding => !StillFails(finding.Property));
 
         bool StillFails(string id) => Property.Named(id) is not { } known

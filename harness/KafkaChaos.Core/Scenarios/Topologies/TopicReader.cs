@@ -49,7 +49,7 @@ internal sealed class TopicReader : SectionReader<TopicLayout>
     private static readonly Field<IReadOnlyList<Placed<string>>> TwinOf = new(
         TwinKey,
         new NamesReader("a topic, or a list of topics", Words.TopicName),
-        "The topics whose twin it is. It gets their brokers, and damage that the plan predicts for it fails no "
+        "The topics whose twin it is. It gets their brokers, and an outage that the plan predicts for it fails no "
         + "check. up and the library write this key.");
 
     internal override IReadOnlyList<Field> Fields { get; } =

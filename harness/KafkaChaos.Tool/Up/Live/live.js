@@ -151,7 +151,8 @@ async function post(button, doing, path, bodies) {
   isBusy = true;
   drawButtons();
   drawNotice(doing);
-  let answer;
+  // Whoever presses a button means what follows from it.
+  let answer = await ask('expect-damage', {});
   for (const body of bodies) {
     answer = await ask(path, body);
     if (answer.status !== 200) break;

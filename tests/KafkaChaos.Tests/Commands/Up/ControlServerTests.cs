@@ -33,6 +33,15 @@ public sealed class ControlServerTests : IDisposable
         Assert.That(_cluster.Calls.Single(), Is.EqualTo("kill: { zone: a }\n"));
     }
 
+    [TestCase("{}", 200, true)]
+    [TestCase("""{"expected": false}""", 400, false)]
+    public async Task Post_ExpectDamage_IsKeptOnlyWithAnEmptyBody(string body, int status, bool isKept)
+    {
+        var reply = await SendAsync(Post("/expect-damage", body));
+
+        Assert.That((reply.Status, _server.ExpectsDamage), Is.EqualTo((status, isKept)));
+    }
+
     [TestCase((int)StepOutcome.Invalid, 400)]
     [TestCase((int)StepOutcome.Impossible, 409)]
     [TestCase((int)StepOutcome.TooLate, 410)]
@@ -51,6 +60,7 @@ public sealed class ControlServerTests : IDisposable
     [TestCase("/", 200)]
     [TestCase("/steps", 405)]
     [TestCase("/reset", 405)]
+    [TestCase("/expect-damage", 405)]
     [TestCase("/other", 404)]
     public async Task Get_AnyPath_ChangesNothing(string path, int status)
     {

@@ -1,5 +1,3 @@
-using KafkaChaos.Checking;
-using KafkaChaos.Runs;
 using KafkaChaos.Tool;
 using NUnit.Framework;
 
@@ -7,29 +5,6 @@ namespace KafkaChaos.Tests.Commands;
 
 public sealed class UpCommandTests
 {
-    [TestCase(0, Verdict.Passed, false, 0)]
-    [TestCase(0, Verdict.Inconclusive, false, 0)]
-    [TestCase(0, Verdict.Failed, false, 1)]
-    [TestCase(7, Verdict.Passed, false, 7)]
-    [TestCase(7, Verdict.Failed, false, 7)]
-    [TestCase(0, Verdict.Inconclusive, true, 3)]
-    public void ExitCode_OfCommandAndVerdict_PutsTheCommandFirst(int command, Verdict verdict, bool wasAborted, int expected)
-    {
-        var run = new RunResult(new(verdict, "run", "up", "?", []), new("folder"), Cancelled: false);
-
-        Assert.That(UpVerb.ExitCodeOf(command, run, wasAborted, canPass: true), Is.EqualTo(expected));
-    }
-
-    [TestCase(0, Verdict.Inconclusive, ExpectedResult = 2)]
-    [TestCase(0, Verdict.Failed, ExpectedResult = 1)]
-    [TestCase(7, Verdict.Inconclusive, ExpectedResult = 7)]
-    public int ExitCode_AfterAFailedRequest_IsNeverZero(int command, Verdict verdict)
-    {
-        var run = new RunResult(new(verdict, "run", "up", "?", []), new("folder"), Cancelled: false);
-
-        return UpVerb.ExitCodeOf(command, run, wasAborted: false, canPass: false);
-    }
-
     [Test]
     [Platform("Linux")]
     public async Task Run_CommandLeavesAChild_EndsItAndKeepsTheExitCode()

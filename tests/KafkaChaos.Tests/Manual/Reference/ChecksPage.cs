@@ -91,7 +91,7 @@ internal static class ChecksPage
             (ExcusedBy.BusyMachine, "a busy machine"),
             (ExcusedBy.HostExit, exit),
             (ExcusedBy.NoProof, "an unproven fault"),
-            (ExcusedBy.Twin, "a twin's predicted damage"),
+            (ExcusedBy.Twin, "a twin's predicted outage"),
             (ExcusedBy.Accepted, "accepted damage"),
         ];
         return excuses.Where(excuse => allowed.HasFlag(excuse.Flag)).Select(excuse => excuse.Name);

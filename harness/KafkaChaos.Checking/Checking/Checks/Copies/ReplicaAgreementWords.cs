@@ -9,7 +9,7 @@ namespace KafkaChaos.Checking;
 internal static class ReplicaAgreementWords
 {
     public static Property Row => Property.Row(ReplicaAgreement.Property, "replicas agree", CheckRank.Corruption(1),
-        PassNeed.Stress, ExcusedBy.Twin | ExcusedBy.Accepted, CheckTraits.OnlyAtEnd,
+        PassNeed.Stress, ExcusedBy.Accepted, CheckTraits.OnlyAtEnd,
         "All in-sync replicas of a partition have the same records.", ReplicaAgreement.Check, Describe,
         TestRequest.Stated("replicas", expect => expect.ReplicasAgree, [PassNeed.Stress]));
 

@@ -49,21 +49,16 @@ internal static class Producer
             Failures = failures,
             Idle = idle,
             NotTested = !haveAllWritten && unexpected.Count == 0,
-            Objections = unexpected.ConvertAll(failure => ObjectTo(failure, load)),
+            Objections = unexpected.ConvertAll(ObjectTo),
         };
     }
 
-    private static Objection ObjectTo(ProducerFailed failure, Load load)
+    private static Objection ObjectTo(ProducerFailed failure) => new(HarmKind.Violation, new(failure.At, failure.At))
     {
-        var producer = load.Producers.FirstOrDefault(known => load.IsOf(known, failure.Producer));
-        return new(IsOutOfSequence(failure) ? HarmKind.Loss : HarmKind.Violation, new(failure.At, failure.At))
-        {
-            // Such a client would have gone on asking. `availability` judges for how long nothing was acknowledged.
-            Verdict = IsUnanswered(failure) ? Verdict.Inconclusive : Verdict.Failed,
-            Subject = failure,
-            Topic = producer?.Topics is [var only] ? only : null,
-        };
-    }
+        // Such a client would have gone on asking. `availability` judges for how long nothing was acknowledged.
+        Verdict = IsUnanswered(failure) ? Verdict.Inconclusive : Verdict.Failed,
+        Subject = failure,
+    };
 
     // The client's error names no topic.
     private static bool MayLose(Trial trial, Load load, ProducerFailed failure) => Counted.AllowsLoss(trial)

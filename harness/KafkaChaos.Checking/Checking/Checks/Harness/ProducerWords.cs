@@ -8,7 +8,7 @@ namespace KafkaChaos.Checking;
 internal static class ProducerWords
 {
     public static Property Row => Property.Row(Producer.Property, "producer", CheckRank.Unranked, PassNeed.Sends,
-        ExcusedBy.Twin, CheckTraits.OfRecords,
+        ExcusedBy.Nothing, CheckTraits.OfRecords,
         "Every producer wrote, and none gave up.", Producer.Check, Describe);
 
     /// <summary>Why nothing was sent by a run that came to its end.</summary>

@@ -9,7 +9,7 @@ namespace KafkaChaos.Checking;
 internal static class AnomalyWords
 {
     public static Property MovedRow => Property.Row(AnomalyIds.Moved, "changed offsets", CheckRank.Corruption(6),
-        PassNeed.Stress, ExcusedBy.Twin, CheckTraits.OfRecords,
+        PassNeed.Stress, ExcusedBy.Nothing, CheckTraits.OfRecords,
         "Every acknowledged record is at its acknowledged offset.", LogAnomalies.Moved.Check, Describe);
 
     public static Property DuplicatedRow => Property.Row(AnomalyIds.Duplicated, "duplicate records",
@@ -25,7 +25,7 @@ internal static class AnomalyWords
             [PassNeed.Producers, PassNeed.Sends]));
 
     public static Property InconsistentOffsetsRow => Property.Row(AnomalyIds.InconsistentOffsets, "inconsistent offsets",
-        CheckRank.Corruption(7), PassNeed.Stress, ExcusedBy.Twin, CheckTraits.OfRecords,
+        CheckRank.Corruption(7), PassNeed.Stress, ExcusedBy.Nothing, CheckTraits.OfRecords,
         "No offset belongs to two records.", LogAnomalies.Inconsistent.Check, Describe);
 
     public static Property AbortedReadRow => Property.Row(AnomalyIds.AbortedRead, "failed sends in log",

@@ -8,7 +8,7 @@ namespace KafkaChaos.Checking;
 internal static class LostWords
 {
     public static Property Row => Property.Row(Lost.Property, "lost records", CheckRank.Loss(4), PassNeed.Stress,
-        ExcusedBy.Twin | ExcusedBy.Accepted, CheckTraits.OfRecords,
+        ExcusedBy.Accepted, CheckTraits.OfRecords,
         "No acknowledged record was lost.", Lost.Check, Describe,
         TestRequest.Stated("producer.lost", expect => expect.Lost is not null, [PassNeed.Producers, PassNeed.Stress]));
 
