@@ -28,12 +28,15 @@ internal sealed record UpOutcome(RunResult Run, int CommandCode)
         _ => ExitCode.Passed,
     };
 
-    /// <summary>What lost records mean for the exit code; null if the run lost none.</summary>
-    public string? Explanation => (Run.Judgement, ExpectsDamage) switch
+    /// <summary>What the verdict means for the exit code; null if that needs no words.</summary>
+    public string? Explanation => Run.Judgement switch
     {
-        ({ Verdict: not Verdict.Failed } or { Impact: null or { LostRecords: null or 0 } }, _) => null,
-        (_, true) => "Lost records were expected, so they don't count for the exit code.",
-        _ => "If your tests mean to lose records, let them send POST /expect-damage.",
+        { Verdict: Verdict.Failed, Impact.LostRecords: > 0 } => ExpectsDamage
+            ? "Lost records were expected, so they don't count for the exit code."
+            : "If your tests mean to lose records, let them send POST /expect-damage.",
+        { Verdict: Verdict.Inconclusive } when CodeOfRun == ExitCode.Passed =>
+            "A check that your faults didn't test doesn't count for the exit code.",
+        _ => null,
     };
 
     private Judgement Deciding => ExpectsDamage && Run.Judgement is { Verdict: Verdict.Failed, Trial: { } trial }

@@ -167,7 +167,7 @@ internal sealed class UpVerb : Verb
             Console.WriteLine($"To take the same steps again: {SafeText.Line(BuiltIns.CommandOf([scenario]))}");
         }
 
-        if (outcome.Explanation is { } explanation && _result.AreForPeople(parsed))
+        if (!wasUneventful && outcome.Explanation is { } explanation && _result.AreForPeople(parsed))
         {
             Console.WriteLine(explanation);
         }
