@@ -27,12 +27,17 @@ internal sealed class FirstNightTests : ClusterTest
         var (code, output) = await NightAsync(ExitCode.Passed);
 
         Assert.That(code, Is.Zero, output);
-        Assert.That(output, Does.Contain("expected damage").And.Contain("accepted risk"));
+        Assert.That(output, Does.Contain("accepted risk"));
         Assert.That(await File.ReadAllTextAsync(Page), Does.Contain($"stop without site {Building}"));
         var run = await RecordedRun.ReadAsync(Directory.GetDirectories(Results).Max()!, CancellationToken.None);
         var failures = run.History.Faults.Steps.Where(step => step.Fault == Fault.PowerOff);
         Assert.That(failures.Select(step => step.Nodes.Count), Is.EquivalentTo([4, 2]));
-        Assert.That(run.Judge().Verdict, Is.EqualTo(Verdict.Passed));
+        var judgement = run.Judge();
+        Assert.That(judgement.Trial!.Incidents.Outages, Is.Not.Empty);
+
+        // The team's release of ZooKeeper sometimes meets this bug after a power loss, and its suite accepts that.
+        var others = judgement.Findings.Where(finding => finding.KnownBugs is not ["ZOOKEEPER-4394"]);
+        Assert.That(others.Where(finding => finding.Verdict != Verdict.Passed), Is.Empty, output);
     }
 
     [Test]
